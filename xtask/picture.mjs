@@ -65,7 +65,7 @@ export async function inLanguage(language, playground) {
   const textOf = async (/** @type {string} */ path) =>
     existsSync(new URL(path, ROOT)) ? readFileSync(new URL(path, ROOT), "utf8") : null;
   const view = new Playground(playground);
-  if (language === "zh") view.translator = await translatorOf(textOf, core.wordingOf, view.about().protocol);
+  if (language === "zh") view.translator = await translatorOf(textOf, view.about().protocol);
   return view;
 }
 

@@ -43,7 +43,12 @@ impl Error {
     }
 
     pub(super) fn syntax(TextError { line, column, message }: TextError) -> Self {
-        Error { kind: ErrorKind::Scenario, line: Some(line), column: Some(column), message }
+        Error {
+            kind: ErrorKind::Scenario,
+            line: Some(line),
+            column: Some(column),
+            message: message.to_string(),
+        }
     }
 
     /// The input that it is about.
@@ -72,5 +77,7 @@ impl fmt::Display for Error {
         f.write_str(&self.message)
     }
 }
+
+stdx::said_as_printed!(Error);
 
 impl std::error::Error for Error {}

@@ -43,12 +43,14 @@ pub enum Verdict {
 /// There is no such model, or a line cannot be read.
 pub fn check_history(text: &str, model: &str) -> Result<Verdict, Error> {
     let (options, model) = question(model)?;
-    let checked =
-        judged(text, None, options.as_deref(), model).map_err(|it| unreadable(text, it))?;
+    let checked = judged(text, None, options.as_deref(), model)
+        .map_err(|it| unreadable(text, it.to_string()))?;
     Ok(match checked.holds {
         Some(true) => Verdict::Holds,
-        Some(false) => Verdict::Violated { reason: checked.why, lines: checked.culprits },
-        None => Verdict::Undecided { reason: checked.why },
+        Some(false) => {
+            Verdict::Violated { reason: checked.why.to_string(), lines: checked.culprits }
+        }
+        None => Verdict::Undecided { reason: checked.why.to_string() },
     })
 }
 
@@ -66,7 +68,7 @@ pub fn history_conclusion(text: &str, model: &str) -> Result<Conclusion, Error> 
         }
         Err((_, message)) => {
             let empty = read(text, None, None).err().and_then(|error| error.conclusion());
-            empty.ok_or_else(|| unreadable(text, message))
+            empty.ok_or_else(|| unreadable(text, message.to_string()))
         }
     }
 }
@@ -104,7 +106,7 @@ impl Run {
         Ok(match earned_verdict(&self.world, model) {
             Ok(Holds(_)) => Verdict::Holds,
             Ok(Violated(violation)) => {
-                Verdict::Violated { reason: violation.explanation, lines: Vec::new() }
+                Verdict::Violated { reason: violation.explanation.to_string(), lines: Vec::new() }
             }
             Ok(GaveUp(reason) | NotApplicable(reason)) | Err(reason) => {
                 Verdict::Undecided { reason: reason.to_owned() }

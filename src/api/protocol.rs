@@ -127,14 +127,14 @@
 //!     fn disk_view(&self, _: &bool) -> NodeView { NodeView::default() }
 //!     fn message_kind(&self, message: &Message) -> u8 { *message as u8 }
 //!     fn label(&self, message: &Message) -> MessageLabel {
-//!         MessageLabel { short: format!("{message:?}"), fields: Vec::new() }
+//!         MessageLabel { short: format!("{message:?}").into(), fields: Vec::new() }
 //!     }
 //!
 //!     // This protocol has no clients, commands, obsolete messages or initial disks.
 //!     fn on_request(&self, _: &mut Context<'_, Self>, _: &mut Node, _: &Request) {}
 //!     fn on_command(&self, _: &mut Context<'_, Self>, _: &mut Node, _: u8, _: NodeId) {}
 //!     fn is_dead(&self, _: &Node, _: &Message, _: RuleSet) -> bool { false }
-//!     fn parse_disk(&self, _: &[&str], _: u16) -> Result<bool, String> { Err("no `disk` line".into()) }
+//!     fn parse_disk(&self, _: &[&str], _: u16) -> Result<bool, Phrase> { Err("no `disk` line".into()) }
 //!     fn remembers(&self, _: &bool, _: &Owner<'_>) -> Option<Vec<Remembered>> { None }
 //! }
 //!

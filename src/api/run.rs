@@ -9,6 +9,7 @@ use crate::page::session::Session;
 use crate::scenario::line_reader::Line;
 use crate::scenario::{Scenario, Step, expect, presets, run, text, transcript};
 use crate::world::World;
+use stdx::Say;
 
 /// A simulated cluster, and the scenario that led to its present state.
 ///
@@ -96,7 +97,7 @@ impl Run {
         let session =
             Session::from_link(link).map_err(|error| Error::new(ErrorKind::Link, error.message))?;
         let mut run = Run::replayed(session.timeline().scenario().clone())?;
-        run.warnings.extend(session.divergence().map(str::to_owned));
+        run.warnings.extend(session.divergence().map(ToString::to_string));
         Ok(run)
     }
 
@@ -137,7 +138,7 @@ impl Run {
                 .err()
                 .map(|found| (ErrorKind::Expectation, "false", found)),
             step => (run::step(&mut self.world, self.scenario.pace, step).err())
-                .map(|error| (ErrorKind::Step, "impossible", error.to_string())),
+                .map(|error| (ErrorKind::Step, "impossible", error.said())),
         };
         let failure = failure.map(|(kind, verdict, reason)| {
             let step = self.scenario.step_text(&step);
@@ -192,7 +193,7 @@ impl Run {
         let invariants = self.world.sheet().invariants;
         let violations = self.world.violations().iter().map(|violation| Violation {
             invariant: invariants[usize::from(violation.invariant)].id.to_owned(),
-            reason: violation.why.clone(),
+            reason: violation.why.to_string(),
             action: violation.step,
         });
         violations.collect()

@@ -87,7 +87,7 @@ impl Search<'_> {
             Some(found) => {
                 let scenario = explore::tell(search.scenario(), &found).map_err(failed)?.scenario;
                 Some(Counterexample {
-                    reason: view.why.unwrap_or_default(),
+                    reason: view.why.unwrap_or_default().to_string(),
                     run: Run::replayed(scenario)?,
                 })
             }
@@ -102,7 +102,7 @@ impl Search<'_> {
             counterexample,
             conclusion: SearchFacts::of(&*search).conclusion(),
             caveats: search.caveats(),
-            report: search.report().ok_or_else(|| failed("the search has no report".to_owned()))?,
+            report: search.report().ok_or_else(|| failed("the search has no report".into()))?,
         })
     }
 }

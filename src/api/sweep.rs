@@ -52,9 +52,10 @@ impl Run {
             result.checked_histories += u64::from(swept.judged);
             result.undecided_histories += swept.unjudged.len() as u64;
             if let (Some(reason), Some(scenario)) = (swept.failure, swept.scenario) {
-                result
-                    .failures
-                    .push((seed, Counterexample { reason, run: Run::replayed(scenario)? }));
+                result.failures.push((
+                    seed,
+                    Counterexample { reason: reason.to_string(), run: Run::replayed(scenario)? },
+                ));
             }
         }
         Ok(SweepResult { caveats: sweep.caveats(), ..result })

@@ -2,6 +2,7 @@
 
 use stdx::conclusion::{Conclusion, Findings, LIMIT};
 use stdx::wording::counted;
+use stdx::{Phrase, Say};
 
 use crate::experiments::actions::sample_run;
 use crate::experiments::sweep::{self, Sweep};
@@ -21,7 +22,7 @@ const STIMULUS: &str = ",commands=1,operations=1";
 const DESIGN_STATES: u32 = 100_000;
 
 /// Returns the message of the caller's time limit once it is reached.
-type Deadline<'a> = &'a dyn Fn() -> Option<String>;
+type Deadline<'a> = &'a dyn Fn() -> Option<Phrase>;
 /// The error is a conclusion that ends the test early.
 type Tested = Result<QuickTest, Conclusion>;
 
@@ -31,7 +32,7 @@ pub struct QuickTest {
     /// The verdict. If it holds, its summary names the method.
     pub conclusion: Conclusion,
     /// The limits within which the verdict stands.
-    pub notes: Vec<String>,
+    pub notes: Vec<Phrase>,
 }
 
 impl QuickTest {
@@ -49,7 +50,7 @@ impl QuickTest {
         tested.unwrap_or_else(|conclusion| QuickTest { conclusion, notes: Vec::new() })
     }
 
-    fn new(conclusion: Conclusion, method: String, caveats: Vec<Caveat>) -> Self {
+    fn new(conclusion: Conclusion, method: Phrase, caveats: Vec<Caveat>) -> Self {
         let conclusion =
             if conclusion.holds() { conclusion.with_summary(method) } else { conclusion };
         let notes = caveats.into_iter().filter(|it| !it.inconclusive && !it.is_omission());
@@ -86,8 +87,8 @@ fn search_design(scenario: &Scenario, deadline: Deadline<'_>) -> Tested {
     let mut search = search(&scenario, &format!("states {DESIGN_STATES}"), deadline)?;
     let states = counted(search.view().distinct, "state");
     let is_cut = search.advance(0) != Progress::Exhausted;
-    let cut =
-        is_cut.then(|| (LIMIT, format!("Nothing failed in {states}; `explore` searches on.")));
+    let cut = is_cut
+        .then(|| (LIMIT, format!("Nothing failed in {states}; `explore` searches on.").into()));
     let facts = SearchFacts::of(&*search).cut_short(cut);
     let method = facts.with_completeness(&format!(
         "A complete search of {states} within the budget found no violation; `explore` prints the report."
@@ -113,12 +114,12 @@ fn sweep_seeds(scenario: &Scenario, keeps_cluster: bool, deadline: Deadline<'_>)
         "All properties were checked in a sweep of {SEEDS} seeds; `explore` tries every run within a budget."
     );
     let caveats = sweep.caveats();
-    Ok(QuickTest::new(sweep::conclusion([], actions, &caveats), method, caveats))
+    Ok(QuickTest::new(sweep::conclusion([], actions, &caveats), method.into(), caveats))
 }
 
 fn run_without_faults(scenario: &Scenario, deadline: Deadline<'_>) -> Tested {
     let run = Timeline::open(sample_run(scenario.clone()))
-        .map_err(|error| Conclusion::violated("replay", error.to_string()))?;
+        .map_err(|error| Conclusion::violated("replay", error.said()))?;
     let end = run.world_at(BranchId(0), run.length(BranchId(0)));
     let mut caveats = end.coverage().caveats(end.sheet(), &scenario.config, RuleSet(0));
     let is_of_handlers = |caveat: &Caveat| caveat.kind == "handlers";
@@ -144,5 +145,5 @@ fn run_without_faults(scenario: &Scenario, deadline: Deadline<'_>) -> Tested {
     let mut findings = Findings::default();
     Caveat::record_all(&caveats, &mut findings);
     let states = end.step() + 1;
-    Ok(QuickTest::new(findings.evidence(states, &method).conclude(), method, caveats))
+    Ok(QuickTest::new(findings.evidence(states, &method).conclude(), method.into(), caveats))
 }

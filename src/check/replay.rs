@@ -2,6 +2,7 @@
 
 use std::cell::OnceCell;
 
+use stdx::Say;
 use stdx::conclusion::{Conclusion, Findings, LIMIT, NOTHING_CHECKED};
 use stdx::wording::counted;
 
@@ -39,7 +40,7 @@ impl<'a> Replay<'a> {
             && let Ok((timeline, divergence)) = Timeline::open_recorded(scenario.clone(), recorded)
         {
             replay.causes.extend(divergence.is_some().then_some(Cause::Replay));
-            replay.report.failures.extend(divergence);
+            replay.report.failures.extend(divergence.map(|it| it.to_string()));
             replay.timeline = OnceCell::from(Ok(timeline));
         }
         replay
@@ -101,7 +102,7 @@ impl<'a> Replay<'a> {
         }
         let timeline = match self.timeline.get_or_init(|| Timeline::open(self.scenario.clone())) {
             Ok(timeline) => timeline,
-            Err(error) => return Conclusion::inconclusive(RUN_LIMIT, error.to_string()),
+            Err(error) => return Conclusion::inconclusive(RUN_LIMIT, error.said()),
         };
         let Report { expectations, actions, .. } = self.report;
         if let Some(violation) = ShownViolation::of(timeline) {

@@ -15,6 +15,7 @@ use crate::scenario::link::{Link, Recorded};
 use crate::scenario::{Scenario, TextError, presets, program, sites, text};
 use crate::timeline::{OpenError, Timeline};
 use files::{Diagnostic, Input, Kind, classify};
+use stdx::Phrase;
 
 use super::{modules, report, suggest};
 
@@ -159,8 +160,12 @@ impl Text {
             };
             program::all_errors(&content, first).into_iter().map(at).collect::<Vec<_>>()
         };
-        let refused = |why: String| {
-            vec![Diagnostic::new(if name == LINK { why } else { format!("{name}: {why}") })]
+        let refused = |why: Phrase| {
+            vec![Diagnostic::new(if name == LINK {
+                why.to_string()
+            } else {
+                format!("{name}: {why}")
+            })]
         };
         match kind {
             Kind::Source | Kind::Task => {
@@ -185,7 +190,7 @@ impl Text {
                         .with_valid_table()
                 }
                 Err(first) if matches!(kind, Kind::Scenario | Kind::Unknown) => Err(located(first)),
-                Err(_) => Err(refused(kind.refusal("a scenario, a protocol or a link"))),
+                Err(_) => Err(refused(kind.refusal("a scenario, a protocol or a link").into())),
             },
         }
     }

@@ -70,8 +70,11 @@ pub fn note(text: &str) {
 
 /// Prints the notes, and then the gaps that the verdict's own line will not state.
 pub fn caveats(caveats: &[Caveat], conclusion: &Conclusion) {
-    caveats.iter().filter(|it| !it.inconclusive && !it.is_omission()).for_each(|it| note(&it.text));
-    for gap in caveats.iter().filter(|it| it.inconclusive && it.text != conclusion.summary()) {
+    caveats
+        .iter()
+        .filter(|it| !it.inconclusive && !it.is_omission())
+        .for_each(|it| note(it.text.as_str()));
+    for gap in caveats.iter().filter(|it| it.inconclusive && it.text != *conclusion.summary()) {
         output::styled(WARNING, "warning", &format!(": {}", gap.text));
     }
 }

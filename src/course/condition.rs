@@ -12,7 +12,7 @@ use crate::scenario::line_reader::{client, node};
 use crate::scenario::{Expectation, Scenario, Step, expect, text};
 use crate::world::World;
 use stdx::sorted_map::SortedMap;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// The most assignments of variables that are tried for one list of conditions in one state.
 const ASSIGNMENTS_MAX: usize = 10_000;
@@ -77,9 +77,9 @@ enum Operand {
 }
 
 impl Operand {
-    fn parse(words: &[&str], scenario: &Scenario) -> Result<Self, String> {
+    fn parse(words: &[&str], scenario: &Scenario) -> Result<Self, Phrase> {
         Ok(match words {
-            [] => return Err("expected a value on both sides of the comparison".to_owned()),
+            [] => return Err("expected a value on both sides of the comparison".into()),
             ["reply", name] => {
                 let known = client(name).filter(|it| it.0 < scenario.config.clients);
                 Operand::Reply(known.ok_or_else(|| unexpected("a client such as A", name))?)
@@ -104,17 +104,17 @@ impl Operand {
     }
 }
 
-fn unexpected(expected: &str, found: &str) -> String {
-    worded!("expected {0}, found “{1}”", expected, found)
+fn unexpected(expected: &str, found: &str) -> Phrase {
+    phrase!("expected {0}, found “{1}”", expected, found)
 }
 
-fn existing_node(name: &str, scenario: &Scenario) -> Result<NodeId, String> {
+fn existing_node(name: &str, scenario: &Scenario) -> Result<NodeId, Phrase> {
     let known = node(name).filter(|it| it.0 < scenario.config.nodes);
     known.ok_or_else(|| unexpected("a node such as n1", name))
 }
 
 impl Test {
-    fn parse(line: &str, scenario: &Scenario) -> Result<Self, String> {
+    fn parse(line: &str, scenario: &Scenario) -> Result<Self, Phrase> {
         let words: Vec<&str> = line.split_whitespace().collect();
         let node = |name| existing_node(name, scenario);
         // The keyword keeps comparisons apart from expected values that contain an operator.
@@ -151,7 +151,7 @@ impl Test {
                 if !FIRST_WORDS.split(", ").any(|it| it == first)
                     && self::node(first).is_none() =>
             {
-                return Err(worded!(
+                return Err(phrase!(
                     "a condition begins with a node or with {0}; found “{1}”",
                     format!("`{}`", FIRST_WORDS.replace(", ", "`, `")),
                     first
@@ -213,7 +213,7 @@ fn quantifier(condition: &str) -> (&str, &str) {
 }
 
 /// Checks that a condition is well formed, and names only what the scenario has.
-pub(super) fn validate(condition: &str, scenario: &Scenario) -> Result<(), String> {
+pub(super) fn validate(condition: &str, scenario: &Scenario) -> Result<(), Phrase> {
     let (word, test) = quantifier(condition);
     if word == "majority" && !variables(test).any(|(_, it)| it.is_ascii_lowercase()) {
         return Err(unexpected("majority $a …", condition));
@@ -254,7 +254,7 @@ impl Evaluator {
         (scenario, world): (&Scenario, &World),
         conditions: &[String],
         given: &[Assignment],
-    ) -> Result<Vec<Assignment>, String> {
+    ) -> Result<Vec<Assignment>, Phrase> {
         self.tried = 0;
         let mut solutions = given.to_vec();
         for condition in conditions {
@@ -271,7 +271,7 @@ impl Evaluator {
         (scenario, world): (&Scenario, &World),
         condition: &str,
         assignment: Assignment,
-    ) -> Result<Vec<Assignment>, String> {
+    ) -> Result<Vec<Assignment>, Phrase> {
         let (word, test) = quantifier(condition);
         let (test, claim) =
             test.split_once(IMPLIES).filter(|_| word == "every").unwrap_or((test, ""));
@@ -289,7 +289,7 @@ impl Evaluator {
                 2 * found.len() > world.config().nodes.into()
             }
             "every" => found.into_iter().try_fold(true, |all, case| {
-                Ok::<_, String>(all && !self.satisfy((scenario, world), claim, case)?.is_empty())
+                Ok::<_, Phrase>(all && !self.satisfy((scenario, world), claim, case)?.is_empty())
             })?,
             _ => return Ok(found),
         };
@@ -302,7 +302,7 @@ impl Evaluator {
         world: &World,
         given: &Assignment,
         text: &str,
-    ) -> Result<Vec<Assignment>, String> {
+    ) -> Result<Vec<Assignment>, Phrase> {
         let Some((_, variable)) = variables(&given.fill(text)).next() else {
             return Ok(vec![given.clone()]);
         };
@@ -312,7 +312,7 @@ impl Evaluator {
         };
         self.tried += names.len();
         if self.tried > ASSIGNMENTS_MAX {
-            return Err(worded!("the variables have more than {0} combinations", ASSIGNMENTS_MAX));
+            return Err(phrase!("the variables have more than {0} combinations", ASSIGNMENTS_MAX));
         }
         let mut all = Vec::new();
         for name in names.into_iter().filter(|name| given.0.iter().all(|(_, used)| used != name)) {
@@ -323,7 +323,7 @@ impl Evaluator {
         Ok(all)
     }
 
-    fn holds(&mut self, scenario: &Scenario, world: &World, line: String) -> Result<bool, String> {
+    fn holds(&mut self, scenario: &Scenario, world: &World, line: String) -> Result<bool, Phrase> {
         if !self.tests.contains_key(&line) {
             let test = Test::parse(&line, scenario)?;
             self.tests.insert(line.clone(), CachedTest { test, revision: None, holds: false });

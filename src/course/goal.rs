@@ -6,6 +6,7 @@ use crate::scenario::Scenario;
 use crate::timeline::{BranchId, Moment, Timeline};
 use crate::world::World;
 use crate::world::bounds::ACTION_WORK_MAX;
+use stdx::Phrase;
 use stdx::meter::Meter;
 
 /// The word before a condition that begins the next stage of a goal.
@@ -14,7 +15,7 @@ pub(super) const THEN: &str = "then";
 const WORK_BETWEEN_STOPS: u64 = 1_000;
 
 /// Returns the reason to end a check early, once there is one.
-pub(crate) type Stop<'a> = &'a dyn Fn() -> Option<String>;
+pub(crate) type Stop<'a> = &'a dyn Fn() -> Option<Phrase>;
 
 /// Follows a run until a goal is met. A goal has stages, each of which must be met at a later step than the
 /// one before; the conditions of a stage must hold at once.
@@ -39,7 +40,7 @@ impl Progress {
     }
 
     /// Checks the present state, and returns the units of work of the check.
-    fn check(&mut self, scenario: &Scenario, stages: &[Vec<String>]) -> Result<u64, String> {
+    fn check(&mut self, scenario: &Scenario, stages: &[Vec<String>]) -> Result<u64, Phrase> {
         let meter = Meter::start(ACTION_WORK_MAX);
         // Later stages go first, so that one state meets at most one stage.
         for (index, conditions) in stages.iter().enumerate().rev() {
@@ -58,7 +59,7 @@ impl Progress {
 
 impl Tracker {
     /// A tracker that begins at step `from`. Each condition stands on a line.
-    pub(super) fn new(scenario: &Scenario, goal: &str, from: u64) -> Result<Self, String> {
+    pub(super) fn new(scenario: &Scenario, goal: &str, from: u64) -> Result<Self, Phrase> {
         let (mut stages, mut stage) = (Vec::new(), Vec::new());
         for line in goal.lines() {
             let begun = line.split_once(' ').filter(|(word, _)| *word == THEN);
@@ -72,7 +73,7 @@ impl Tracker {
     }
 
     /// Checks the steps up to the present one, for about so many units of work. False if steps are left.
-    pub(crate) fn advance(&mut self, timeline: &Timeline, work: u64) -> Result<bool, String> {
+    pub(crate) fn advance(&mut self, timeline: &Timeline, work: u64) -> Result<bool, Phrase> {
         let (Moment { branch, index }, scenario) = (timeline.cursor(), timeline.scenario());
         let is_on_branch = |it: &Progress| {
             timeline.passes(branch, Moment { branch: it.branch, index: it.world.step() })
@@ -118,7 +119,7 @@ impl Tracker {
         mut self,
         timeline: &Timeline,
         stop: Stop<'_>,
-    ) -> Result<Option<u64>, String> {
+    ) -> Result<Option<u64>, Phrase> {
         while !self.advance(timeline, WORK_BETWEEN_STOPS)? {
             stop().map_or(Ok(()), Err)?;
         }
@@ -126,9 +127,8 @@ impl Tracker {
     }
 
     /// The step at which the run of a stored solution meets the goal.
-    pub(super) fn solved_at(self, solution: &Timeline, stop: Stop<'_>) -> Result<u64, String> {
-        self.finish(solution, stop)?
-            .ok_or_else(|| "the solution does not reach the goal".to_owned())
+    pub(super) fn solved_at(self, solution: &Timeline, stop: Stop<'_>) -> Result<u64, Phrase> {
+        self.finish(solution, stop)?.ok_or_else(|| "the solution does not reach the goal".into())
     }
 }
 
@@ -145,7 +145,7 @@ pub(super) fn switches_rule(timeline: &Timeline, actions: std::ops::Range<u64>) 
 ///
 /// # Errors
 /// The goal that cannot be read, and what was expected.
-pub fn reached(timeline: &Timeline, goals: &str, from: u64) -> Result<Option<u64>, String> {
+pub fn reached(timeline: &Timeline, goals: &str, from: u64) -> Result<Option<u64>, Phrase> {
     let Some(at) = Tracker::new(timeline.scenario(), goals, from)?.finish(timeline, &|| None)?
     else {
         return Ok(None);

@@ -9,6 +9,7 @@ use crate::explore::{Budget, BudgetedEvent, budgeted_event_of};
 use crate::model::action::ActionKind;
 use crate::scenario::text;
 use crate::timeline::{BranchId, Timeline};
+use stdx::{Phrase, Say};
 
 /// The most states of the search, since somebody waits for it.
 const STATES_MAX: u32 = 500_000;
@@ -17,10 +18,10 @@ const STATES_MAX: u32 = 500_000;
 ///
 /// # Errors
 /// A start or a solution that cannot be carried out.
-pub fn hint_request(start: &str, solution: &str, goals: &str) -> Result<String, String> {
+pub fn hint_request(start: &str, solution: &str, goals: &str) -> Result<String, Phrase> {
     let open = |source: &str| {
-        let scenario = text::parse(source).map_err(|error| error.to_string())?;
-        Timeline::open(scenario).map_err(|error| error.to_string())
+        let scenario = text::parse(source).map_err(|error| error.said())?;
+        Timeline::open(scenario).map_err(|error| error.said())
     };
     let (begun, solved) = (open(start)?, open(&[start, solution].concat())?);
     let mut lines = goal::request(goals.lines());

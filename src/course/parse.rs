@@ -55,7 +55,7 @@ pub fn parse(text: &str) -> Result<Chapter, TextError> {
 }
 
 pub(super) fn at_line(line: u32, message: &[&str]) -> TextError {
-    TextError { line, column: 1, message: message.concat() }
+    TextError { line, column: 1, message: message.concat().into() }
 }
 
 fn has_both(words: &Words, line: u32, of: &str, what: &str) -> Parsed<()> {

@@ -4,6 +4,7 @@
 //! that is impossible or has another effect.
 
 use serde::Serialize;
+use stdx::Phrase;
 
 use crate::model::ids::NodeId;
 use crate::model::view::Field;
@@ -50,7 +51,7 @@ pub(super) fn lasting_facts(world: &World, node: NodeId) -> Vec<Field> {
 }
 
 /// Carries out a step. Returns its effect with the content of what it sent; `None` if it is impossible.
-fn effect(world: &mut World, pace: Pace, step: &Step) -> Option<(StepReason, Vec<String>)> {
+fn effect(world: &mut World, pace: Pace, step: &Step) -> Option<(StepReason, Vec<Phrase>)> {
     let before = world.clone();
     run::step(world, pace, step).ok()?;
     let (last, sheet) = (world.last(), world.sheet());

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use stdx::conclusion::{Conclusion, LIMIT};
+use stdx::{Phrase, Say};
 
 use super::goal::{Stop, Tracker, switches_rule};
 use super::play::{Block, Play};
@@ -23,7 +24,7 @@ pub struct Complaint {
     /// The line that says it.
     pub line: u32,
     /// The finding, in words.
-    pub message: String,
+    pub message: Phrase,
 }
 
 impl fmt::Display for Complaint {
@@ -46,7 +47,7 @@ pub(crate) struct Finding {
 
 impl Finding {
     /// The check was cut short if it `is_stopped`.
-    fn new(line: u32, message: String, is_stopped: bool) -> Self {
+    fn new(line: u32, message: Phrase, is_stopped: bool) -> Self {
         let conclusion = match is_stopped {
             true => Conclusion::inconclusive(LIMIT, message),
             false => Conclusion::violated("expectation", message),
@@ -64,9 +65,9 @@ impl From<Finding> for Complaint {
 /// Like [`verify`], for one item. Only a challenge can be stopped.
 pub(crate) fn verify_item(item: &Item, stop: Stop<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
-    let mut complain = |line, message: String| {
+    let mut complain = |line, message: Phrase| {
         let is_stopped = matches!(item.task, Task::Challenge(_)) && stop().is_some();
-        found.push(Finding::new(line, format!("{}: {message}", item.id), is_stopped));
+        found.push(Finding::new(line, format!("{}: {message}", item.id).into(), is_stopped));
     };
     match &item.task {
         Task::Lesson(lesson) => {
@@ -95,21 +96,24 @@ pub(crate) fn verify_item(item: &Item, stop: Stop<'_>) -> Vec<Finding> {
     found
 }
 
-fn of_lesson(lesson: &Lesson, complain: &mut dyn FnMut(u32, String)) -> Result<(), String> {
+fn of_lesson(lesson: &Lesson, complain: &mut dyn FnMut(u32, Phrase)) -> Result<(), Phrase> {
     let preset = presets::find(&lesson.scenario)
         .ok_or_else(|| format!("there is no scenario “{}”", lesson.scenario))?;
-    let scenario = text::parse(preset.text).map_err(|error| error.to_string())?;
-    let timeline = Timeline::open(scenario.clone()).map_err(|error| error.to_string())?;
+    let scenario = text::parse(preset.text).map_err(|error| error.said())?;
+    let timeline = Timeline::open(scenario.clone()).map_err(|error| error.said())?;
     let length = timeline.own_length();
     for step in &lesson.steps {
         if step.at > length {
-            complain(step.line, format!("there is no step {}: the run has {length}", step.at));
+            complain(
+                step.line,
+                format!("there is no step {}: the run has {length}", step.at).into(),
+            );
             continue;
         }
         let world = timeline.world_at(BranchId(0), step.at);
         for claim in &step.claims {
             if let Err(why) = holds(claim, &scenario, &world) {
-                complain(step.line, format!("expect {claim}: {why}"));
+                complain(step.line, format!("expect {claim}: {why}").into());
             }
         }
         if let Some(question) = &step.question
@@ -122,10 +126,10 @@ fn of_lesson(lesson: &Lesson, complain: &mut dyn FnMut(u32, String)) -> Result<(
 }
 
 /// Exactly one choice is right.
-fn of_question(question: &Question, scenario: &Scenario, world: &World) -> Result<(), String> {
+fn of_question(question: &Question, scenario: &Scenario, world: &World) -> Result<(), Phrase> {
     let mut right = Vec::new();
     for choice in &question.choices {
-        let goals: Result<Vec<Goal>, String> =
+        let goals: Result<Vec<Goal>, Phrase> =
             choice.when.lines().map(|line| goal_of(line, scenario)).collect();
         if goals?.iter().all(|goal| goal.is_reached(world)) {
             right.push(choice.say.en.as_str());
@@ -133,44 +137,45 @@ fn of_question(question: &Question, scenario: &Scenario, world: &World) -> Resul
     }
     match right[..] {
         [_] => Ok(()),
-        [] => Err("no choice is right when the run has got there".to_owned()),
-        _ => Err(format!("more than one choice is right: “{}”", right.join("”, “"))),
+        [] => Err("no choice is right when the run has got there".into()),
+        _ => Err(format!("more than one choice is right: “{}”", right.join("”, “")).into()),
     }
 }
 
-fn holds(claim: &str, scenario: &Scenario, world: &World) -> Result<(), String> {
+fn holds(claim: &str, scenario: &Scenario, world: &World) -> Result<(), Phrase> {
     match goal_of(claim, scenario)? {
         Goal::Expect(expectation) => expect::check(world, &expectation),
         goal if goal.is_reached(world) => Ok(()),
-        _ => Err("it is not so".to_owned()),
+        _ => Err("it is not so".into()),
     }
 }
 
-fn of_challenge(challenge: &Challenge, stop: Stop<'_>) -> Result<(), (u32, String)> {
+fn of_challenge(challenge: &Challenge, stop: Stop<'_>) -> Result<(), (u32, Phrase)> {
     let Challenge { start, start_line, goal, solution, solution_line, .. } = challenge;
-    let open = |source: &str| -> Result<Timeline, String> {
-        let scenario = text::parse(source).map_err(|error| error.to_string())?;
-        let mut timeline = Timeline::open(scenario).map_err(|error| error.to_string())?;
+    let open = |source: &str| -> Result<Timeline, Phrase> {
+        let scenario = text::parse(source).map_err(|error| error.said())?;
+        let mut timeline = Timeline::open(scenario).map_err(|error| error.said())?;
         let length = timeline.own_length();
         timeline.seek(BranchId(0), length);
         Ok(timeline)
     };
     // Lines are counted in the block, which begins after its keyword.
-    let in_block = |keyword: &u32, message| (*keyword, format!("in what follows, {message}"));
+    let in_block =
+        |keyword: &u32, message| (*keyword, format!("in what follows, {message}").into());
     let begun = open(start).map_err(|message| in_block(start_line, message))?;
     let first = begun.own_length();
     validate_blocks(begun.scenario(), &Blocks::of_text(start))
-        .map_err(|error| in_block(start_line, error.to_string()))?;
+        .map_err(|error| in_block(start_line, error.said()))?;
     let tracker = |run: &Timeline| {
         Tracker::new(run.scenario(), goal, first)
-            .map_err(|message| (*start_line, format!("goal: {message}")))
+            .map_err(|message| (*start_line, format!("goal: {message}").into()))
     };
     // Waiting is allowed: a challenge of the course may only ask the student to deliver messages.
     check_unmet(tracker(&begun)?, begun, 0, stop).map_err(|message| (*start_line, message))?;
     let whole = format!("{start}{solution}");
     let solved = open(&whole).map_err(|message| in_block(solution_line, message))?;
     if switches_rule(&solved, first..solved.own_length()) {
-        return Err((*solution_line, "it switches a rule, which does not count".to_owned()));
+        return Err((*solution_line, "it switches a rule, which does not count".into()));
     }
     tracker(&solved)?
         .solved_at(&solved, stop)
@@ -204,7 +209,7 @@ pub(crate) fn verify_challenges(
     };
     let nodes = scenario.config.nodes;
     let too_large = (nodes > TILED_NODES_MAX).then(|| {
-        format!("not checked: goals are offered with at most {TILED_NODES_MAX} nodes, and here are {nodes}")
+        format!("not checked: goals are offered with at most {TILED_NODES_MAX} nodes, and here are {nodes}").into()
     });
     let stop = &|| too_large.clone().or_else(stop);
     let verify = |challenge: &Block| {
@@ -226,7 +231,7 @@ fn check_unmet(
     mut timeline: Timeline,
     actions: u32,
     stop: Stop<'_>,
-) -> Result<(), String> {
+) -> Result<(), Phrase> {
     let start = timeline.cursor().index;
     timeline.set_continuing(true);
     for _ in 0..actions {
@@ -237,8 +242,10 @@ fn check_unmet(
     }
     match goal.finish(&timeline, stop)? {
         None => Ok(()),
-        Some(at) if at <= start => Err(format!("the goal is met at the start, in step {at}")),
-        Some(at) => Err(format!("the goal is met by just waiting, in step {at}")),
+        Some(at) if at <= start => {
+            Err(format!("the goal is met at the start, in step {at}").into())
+        }
+        Some(at) => Err(format!("the goal is met by just waiting, in step {at}").into()),
     }
 }
 
@@ -250,7 +257,7 @@ fn a_challenge_is_inconclusive_wherever_its_check_is_stopped() {
     let calls = std::cell::Cell::new(0);
     let verify = |limit: u32| {
         calls.set(0);
-        let stop = || (calls.replace(calls.get() + 1) >= limit).then(|| "late".to_owned());
+        let stop = || (calls.replace(calls.get() + 1) >= limit).then(|| "late".into());
         verify_challenges(&scenario, &blocks, &stop)
     };
     assert!(verify(u32::MAX).is_empty());

@@ -1,7 +1,7 @@
 //! Makes the search of a cell. The parsers of scenarios and requests check every line.
 
 use stdx::conclusion::Outcome;
-use stdx::{phrase, worded};
+use stdx::{Phrase, phrase};
 
 use super::declaration::{Heading, Part, SEARCH_OPTIONS, Table, TableError, switches};
 use crate::explore::{Budget, Plan, Properties, Request, kind_of_offer, searchable};
@@ -54,7 +54,7 @@ impl Table {
             switches(&scenario).find(|(rule, is_on)| *is_on && is_off_here(*rule))
         {
             let id = scenario.sheet().rules[usize::from(rule.0)].id;
-            return Err(of_cell(worded!("the step `rule {0} on` would undo its `without`", id)));
+            return Err(of_cell(phrase!("the step `rule {0} on` would undo its `without`", id)));
         }
         // Otherwise a column “No faults” would have the crash of the default budget.
         if scenario.budget.or(scenario.config.declared_budget()).is_none() && self.names_a_fault() {
@@ -62,13 +62,13 @@ impl Table {
             set(&mut request, "budget", &healthy.to_string()).map_err(of_cell)?;
         }
         for (option, value) in &self.options {
-            set(&mut request, option, value).map_err(|why| of_cell(format!("--{why}")))?;
+            set(&mut request, option, value).map_err(|why| of_cell(format!("--{why}").into()))?;
         }
         for part in options {
             let result = match part.split() {
                 ("budget", _) => set(&mut request, "budget", &format!("+{}", added_budget(part)?)),
                 (option @ ("ask-leaders" | "drop-stale"), value) if !value.is_empty() => {
-                    Err(worded!("expected nothing after `{0}`, found “{1}”", option, value))
+                    Err(phrase!("expected nothing after `{0}`, found “{1}”", option, value))
                 }
                 (option, value) => set(&mut request, option, value),
             };
@@ -107,10 +107,9 @@ impl Table {
             parts.iter().partition(|part| part.split().0 == "protocol");
         if let Some(part) = protocols.last() {
             if self.protocol_line().is_none() {
-                return Err(part.error(
-                    phrase!("a table with its own source code cannot name another protocol")
-                        .english(),
-                ));
+                return Err(part.error(phrase!(
+                    "a table with its own source code cannot name another protocol"
+                )));
             }
             lines[0] = (&part.text, Some(part));
             // The printed header leaves out the defaults of the first protocol.
@@ -126,7 +125,7 @@ impl Table {
                 Some(part) => part.placed(error),
                 None => {
                     let line = whole.lines().nth(index).unwrap_or_default();
-                    in_cell(headings, worded!("“{0}”: {1}", line, error.message))
+                    in_cell(headings, phrase!("“{0}”: {1}", line, error.message))
                 }
             }
         })
@@ -159,7 +158,7 @@ impl Table {
             known.extend((!known.contains(&name)).then_some(name));
         }
         match self.failures.iter().find(|it| !known.contains(&it.property.text)) {
-            Some(failure) => Err(failure.property.error(worded!(
+            Some(failure) => Err(failure.property.error(phrase!(
                 "there is no property “{0}”; expected one of: {1}",
                 failure.property.text,
                 known.join(", ")
@@ -188,9 +187,9 @@ fn added_budget(part: &Part) -> Parsed<Budget> {
 }
 
 /// An error that no single part of a cell has caused.
-fn in_cell([_, design, circumstance]: [&Heading; 3], why: String) -> TextError {
+fn in_cell([_, design, circumstance]: [&Heading; 3], why: Phrase) -> TextError {
     let message =
-        worded!("in the cell “{0}”, “{1}”: {2}", design.title.en, circumstance.title.en, why);
+        phrase!("in the cell “{0}”, “{1}”: {2}", design.title.en, circumstance.title.en, why);
     let line = if design.line > 0 { design.line } else { circumstance.line };
     TextError { line, column: 1, message }
 }

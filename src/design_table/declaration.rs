@@ -1,7 +1,7 @@
 //! Reads the blocks `table`, `design` and `circumstance`, from a scenario or from source code.
 
 use stdx::conclusion::Outcome;
-use stdx::{phrase, worded};
+use stdx::{Phrase, phrase};
 
 use crate::course::{Words, split_language, words};
 use crate::explore::add_second_client;
@@ -31,11 +31,11 @@ pub(crate) struct TableError {
 
 #[cfg(target_arch = "wasm32")]
 impl TableError {
-    pub fn with_line(&self) -> String {
+    pub fn with_line(&self) -> Phrase {
         let TextError { line, message, .. } = &self.error;
         match self.is_in_source {
-            true => worded!("source code, line {0}: {1}", line, message),
-            false => worded!("scenario, line {0}: {1}", line, message),
+            true => phrase!("source code, line {0}: {1}", line, message),
+            false => phrase!("scenario, line {0}: {1}", line, message),
         }
     }
 }
@@ -60,7 +60,7 @@ impl Part {
         TextError { line: self.place.line, column: self.place.column + error.column - 1, ..error }
     }
 
-    pub fn error(&self, message: String) -> TextError {
+    pub fn error(&self, message: Phrase) -> TextError {
         TextError { message, ..self.place }
     }
 }
@@ -157,7 +157,7 @@ impl Table {
                 "title" => &mut heading.title,
                 "about" => &mut heading.about,
                 _ if kind == "table" => self.failure(&mut line)?,
-                _ => return line.error(phrase!("expected `fails` below a line `table`").english()),
+                _ => return line.error(phrase!("expected `fails` below a line `table`")),
             };
             words(&mut line, slot, is_chinese)?;
         }
@@ -172,10 +172,10 @@ impl Table {
             _ => (&mut self.circumstances, CIRCUMSTANCES_MAX),
         };
         if let Some(other) = headings.iter().find(|other| other.title.en == heading.title.en) {
-            return line.error_here(worded!("line {0} has the same name", other.line));
+            return line.error_here(phrase!("line {0} has the same name", other.line));
         }
         if headings.len() == most {
-            return line.error(worded!(
+            return line.error(phrase!(
                 "a table has at most {0} designs and {1} circumstances",
                 DESIGNS_MAX,
                 CIRCUMSTANCES_MAX
@@ -200,10 +200,7 @@ impl Table {
         let at = |line, message| Err(TextError { line, column: 1, message });
         if self.designs.is_empty() && self.circumstances.is_empty() {
             let line = if self.shared.line > 0 { self.shared.line } else { first_line };
-            return at(
-                line,
-                phrase!("expected a line `design NAME:` or `circumstance NAME:`").english(),
-            );
+            return at(line, phrase!("expected a line `design NAME:` or `circumstance NAME:`"));
         }
         for headings in [&mut self.designs, &mut self.circumstances] {
             let title = Words { en: "As written".to_owned(), zh: "原样".to_owned() };
@@ -214,7 +211,7 @@ impl Table {
         match self.designs.iter().find(|it| ![0, columns].contains(&it.expected.len())) {
             Some(design) => at(
                 design.expect_line,
-                worded!(
+                phrase!(
                     "expected {0|verdict|verdicts} after `expect`, one for each circumstance; found {1}",
                     columns,
                     design.expected.len()
@@ -232,10 +229,10 @@ impl Heading {
         let split = text[after_keyword..].split_once([':', '：']);
         let Some((name, rest)) = split.filter(|(name, _)| !name.trim().is_empty()) else {
             return line
-                .error_here(worded!("expected a name and a colon, as in `{0} NAME:`", kind));
+                .error_here(phrase!("expected a name and a colon, as in `{0} NAME:`", kind));
         };
         if name.chars().count() > NAME_CHARS_MAX {
-            return line.error_here(worded!("a name has at most {0} characters", NAME_CHARS_MAX));
+            return line.error_here(phrase!("a name has at most {0} characters", NAME_CHARS_MAX));
         }
         name.trim().clone_into(&mut self.title.en);
         self.add_parts(line, text.len() - rest.len(), kind)
@@ -251,7 +248,8 @@ impl Heading {
             let start = byte + piece.len() - piece.trim_start().len();
             byte += whole.len();
             let column = line.text()[..start].chars().count() as u32 + 1;
-            let place = TextError { line: line.number_of_line(), column, message: String::new() };
+            let place =
+                TextError { line: line.number_of_line(), column, message: Phrase::default() };
             self.add_part(Part { text: piece.trim().to_owned(), place }, kind)?;
         }
         Ok(())
@@ -265,29 +263,24 @@ impl Heading {
                 self.expected = verdicts(&part.text).map_err(|error| part.placed(error))?;
             }
             "expect" => {
-                return Err(
-                    part.error(phrase!("only a design has `expect`, and only once").english())
-                );
+                return Err(part.error(phrase!("only a design has `expect`, and only once")));
             }
             _ if self.parts.len() == PARTS_MAX => {
-                return Err(part.error(worded!("a block has at most {0} header lines", PARTS_MAX)));
+                return Err(part.error(phrase!("a block has at most {0} header lines", PARTS_MAX)));
             }
             "network" | "link"
                 if part.text.split(' ').any(|it| ["loss", "duplicate"].contains(&it)) =>
             {
-                return Err(part.error(
-                    phrase!(
-                        "a search loses and copies messages by its budget, not by chance; expected \
+                return Err(part.error(phrase!(
+                    "a search loses and copies messages by its budget, not by chance; expected \
                          `budget drops 1` or `budget duplicates 1`"
-                    )
-                    .english(),
-                ));
+                )));
             }
             keyword if is_header_word(keyword) || SEARCH_OPTIONS.contains(&keyword) => {
                 self.parts.push(part);
             }
             keyword => {
-                return Err(part.error(worded!(
+                return Err(part.error(phrase!(
                     "expected a header line, such as set, without or budget, or an option of the search \
                      ({0}); found “{1}”",
                     SEARCH_OPTIONS.join(", "),

@@ -12,6 +12,7 @@ mod view;
 
 pub(crate) use declaration::{Table, TableError};
 pub(crate) use search::TableSearch;
+use stdx::Phrase;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use view::{CellView, HeadingView, TableView};
 
@@ -25,9 +26,8 @@ pub(crate) fn validate(
 }
 
 /// The message for an input that declares no table.
-pub(crate) fn no_table() -> String {
+pub(crate) fn no_table() -> Phrase {
     stdx::phrase!(
         "there is no table; expected lines such as `design NAME:` and `circumstance NAME:`"
     )
-    .english()
 }

@@ -1,7 +1,7 @@
 //! Searches the cells of a table in turn, in slices.
 
 use stdx::conclusion::{Conclusion, LIMIT, Outcome};
-use stdx::{phrase, worded};
+use stdx::{Phrase, Say, phrase};
 
 use super::cell::Cell;
 use super::declaration::{Table, TableError};
@@ -79,7 +79,7 @@ impl TableSearch {
                 _ => *verdict = Some(Verdict::of(&*search, None)),
             },
             Err(why) => {
-                let why = worded!("The scenario's steps are impossible here: {0}", why);
+                let why = phrase!("The scenario's steps are impossible here: {0}", why);
                 *verdict = Some(Verdict::undecided(Conclusion::inconclusive("impossible", why), 0));
             }
         }
@@ -103,7 +103,7 @@ impl TableSearch {
 
     /// Ends the search of the present cell, with the kind and the text of the reason.
     #[cfg(not(target_arch = "wasm32"))]
-    pub fn cut_short(&mut self, reason: (&'static str, String)) {
+    pub fn cut_short(&mut self, reason: (&'static str, Phrase)) {
         if let Some((index, search)) = self.present().zip(self.running.take()) {
             self.cells[index].1 = Some(Verdict::of(&*search, Some(reason)));
         }
@@ -122,7 +122,7 @@ impl TableSearch {
     }
 
     /// The run of a violated cell. It opens where the search began.
-    pub fn run(&self, index: usize) -> Result<Option<CellRun>, String> {
+    pub fn run(&self, index: usize) -> Result<Option<CellRun>, Phrase> {
         let Some((run, start)) = self.verdict(index).and_then(|it| it.run.as_ref()) else {
             return Ok(None);
         };
@@ -183,12 +183,12 @@ impl TableSearch {
 }
 
 impl Verdict {
-    fn of(search: &dyn Exploration, cut: Option<(&'static str, String)>) -> Self {
+    fn of(search: &dyn Exploration, cut: Option<(&'static str, Phrase)>) -> Self {
         let view = search.view();
         let limit = if view.progress == Progress::DepthReached.word() {
-            Some(phrase!("The search reached its limit of depth.").english())
+            Some(phrase!("The search reached its limit of depth."))
         } else {
-            let text = worded!("The search reached its limit of states, at {0}.", view.distinct);
+            let text = phrase!("The search reached its limit of states, at {0}.", view.distinct);
             (view.progress == Progress::StatesReached.word()).then_some(text)
         };
         let cut = cut.or(limit.map(|text| (LIMIT, text)));
@@ -235,7 +235,7 @@ impl CellRun {
     }
 
     #[cfg(not(target_arch = "wasm32"))]
-    pub fn link(&self) -> Result<String, String> {
+    pub fn link(&self) -> Result<String, Phrase> {
         use crate::scenario::link::{self, Link};
         let timeline = opened(&self.scenario)?;
         let end =
@@ -245,6 +245,6 @@ impl CellRun {
     }
 }
 
-fn opened(scenario: &Scenario) -> Result<Timeline, String> {
-    Timeline::open(scenario.clone()).map_err(|error| error.to_string())
+fn opened(scenario: &Scenario) -> Result<Timeline, Phrase> {
+    Timeline::open(scenario.clone()).map_err(|error| error.said())
 }

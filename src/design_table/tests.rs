@@ -81,7 +81,7 @@ fn the_budget_of_source_code_follows_a_cells_settings() {
 fn a_limit_an_absent_fault_and_an_unreached_state_are_undecided() {
     let limited = searched(&format!("{PAXOS}table\n  states 5\n"));
     assert_eq!(outcomes(&limited)[..2], [Some(Inconclusive); 2]);
-    assert!(limited.view().cells[0].details[0].contains("its limit of states"));
+    assert!(limited.view().cells[0].details[0].as_str().contains("its limit of states"));
     let absent = searched("protocol paxos\nnodes 3\nbudget operations 1\ndesign A: budget disks 1");
     let unreached = searched(&of_source(&CACHE.replace("cached == 2", "cached == 7")));
     assert_eq!(outcomes(&absent), [Some(Inconclusive)]);
@@ -174,7 +174,7 @@ fn a_cells_run_passes_settings_and_switched_rules_on_to_its_table() {
 fn steps_that_a_design_makes_impossible_leave_its_cells_undecided() {
     let source = "protocol raft\nnodes 3\npace by-hand\nbudget timers 1\ntimeout n1 election\n\
                   deliver n1->n2 PreVote\ndesign A: without pre-vote\n";
-    assert!(searched(source).view().cells[0].details[0].contains("steps are impossible"));
+    assert!(searched(source).view().cells[0].details[0].as_str().contains("steps are impossible"));
 }
 
 #[test]
@@ -207,7 +207,7 @@ fn a_mistake_has_its_line_and_column() {
             (line, column, false),
             "{lines}: {error}"
         );
-        assert!(error.message.contains(words), "{lines}: {error}");
+        assert!(error.message.as_str().contains(words), "{lines}: {error}");
     }
     let many: String = (0..25).map(|number| format!("design D{number}:\n")).collect();
     assert_eq!(try_open(&format!("protocol raft\n{many}")).err().unwrap().error.line, 26);

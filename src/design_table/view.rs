@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 use stdx::conclusion::Outcome;
-use stdx::{Phrase, phrase, worded};
+use stdx::{Phrase, phrase};
 
 use super::cell::Cell;
 use super::declaration::Heading;
@@ -21,7 +21,8 @@ pub(crate) struct TableView {
     /// In row order.
     pub cells: Vec<CellView>,
     /// The meaning of a tick, and the bounds that all cells share.
-    pub notes: Vec<String>,
+    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
+    pub notes: Vec<Phrase>,
     /// True if options name the events that may happen in some cell.
     pub is_narrowed: bool,
     pub is_done: bool,
@@ -43,11 +44,13 @@ pub(crate) struct CellView {
     #[cfg_attr(test, ts(type = r#""waiting" | "searching" | "holds" | "violated" | "undecided""#))]
     pub state: &'static str,
     /// The verdict in a few words.
-    pub text: String,
+    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    pub text: Phrase,
     /// The table's own words for the violation, which replace `text`.
     pub failure: Option<Words>,
     /// The bounds of a tick, the length of a failing run, or the reason why the cell is undecided.
-    pub details: Vec<String>,
+    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
+    pub details: Vec<Phrase>,
     /// The English title of the cell's run.
     pub title: String,
     /// An English sentence, if the verdict is not the expected one.
@@ -76,14 +79,14 @@ impl TableSearch {
                 let states = self.running().map_or(0, |view| view.distinct);
                 (
                     "searching",
-                    phrase!("searching…").english(),
-                    vec![worded!("{0|state|states} so far", states)],
+                    phrase!("searching…"),
+                    vec![phrase!("{0|state|states} so far", states)],
                 )
             }
-            None => ("waiting", String::new(), Vec::new()),
+            None => ("waiting", Phrase::default(), Vec::new()),
         };
         let surprise = self.surprise(index);
-        details.extend(surprise.as_ref().map(|_| phrase!("not as expected").english()));
+        details.extend(surprise.as_ref().map(|_| phrase!("not as expected")));
         let property = verdict.as_ref().and_then(|it| it.property.as_ref());
         let failure = self.table.failures.iter().find(|it| Some(&it.property.text) == property);
         let [title, _] = self.title(cell);
@@ -97,31 +100,26 @@ impl TableSearch {
         }
     }
 
-    fn decided(&self, cell: &Cell, verdict: &Verdict) -> (&'static str, String, Vec<String>) {
+    fn decided(&self, cell: &Cell, verdict: &Verdict) -> (&'static str, Phrase, Vec<Phrase>) {
         match (&verdict.run, verdict.conclusion.outcome()) {
             (Some((run, _)), _) => {
-                let text = worded!("violates {0}", verdict.property.as_deref().unwrap_or_default());
-                ("violated", text, vec![worded!("{0|step|steps}", run.actions.len())])
+                let text = phrase!("violates {0}", verdict.property.as_deref().unwrap_or_default());
+                ("violated", text, vec![phrase!("{0|step|steps}", run.actions.len())])
             }
             (None, Outcome::Holds) => {
-                ("holds", phrase!("holds").english(), self.bounds(cell, verdict.states))
+                ("holds", phrase!("holds"), self.bounds(cell, verdict.states))
             }
-            _ => (
-                "undecided",
-                phrase!("undecided").english(),
-                vec![verdict.conclusion.summary().to_owned()],
-            ),
+            _ => ("undecided", phrase!("undecided"), vec![verdict.conclusion.summary().to_owned()]),
         }
     }
 
     /// The bounds of a tick, apart from those in the notes.
-    fn bounds(&self, cell: &Cell, states: u64) -> Vec<String> {
+    fn bounds(&self, cell: &Cell, states: u64) -> Vec<Phrase> {
         let kinds = BudgetedEvent::all().filter(|kind| cell.budget.of(*kind) > 0);
-        let mut bounds: Vec<_> =
-            kinds.map(|kind| events(kind, cell.budget.of(kind)).english()).collect();
-        bounds.extend(bounds.is_empty().then(|| phrase!("without faults or timeouts").english()));
-        bounds.extend(self.shared_cluster().is_none().then(|| cluster(cell).english()));
-        bounds.push(worded!("{0|state|states}", states));
+        let mut bounds: Vec<_> = kinds.map(|kind| events(kind, cell.budget.of(kind))).collect();
+        bounds.extend(bounds.is_empty().then(|| phrase!("without faults or timeouts")));
+        bounds.extend(self.shared_cluster().is_none().then(|| cluster(cell)));
+        bounds.push(phrase!("{0|state|states}", states));
         bounds
     }
 
@@ -135,28 +133,22 @@ impl TableSearch {
         self.cells.iter().any(|(cell, _)| cell.is_narrowed)
     }
 
-    fn notes(&self) -> Vec<String> {
-        let mut notes = vec![
-            phrase!("A ✓ means that every order of events within its bounds was tried.").english(),
-        ];
-        notes.extend(
-            self.shared_cluster().map(|cluster| phrase!("Each search has {0}.", cluster).english()),
-        );
+    fn notes(&self) -> Vec<Phrase> {
+        let mut notes =
+            vec![phrase!("A ✓ means that every order of events within its bounds was tried.")];
+        notes.extend(self.shared_cluster().map(|cluster| phrase!("Each search has {0}.", cluster)));
         if !self.table.start.steps.is_empty() {
-            notes.push(phrase!("Each search begins after the scenario's steps.").english());
+            notes.push(phrase!("Each search begins after the scenario's steps."));
         }
         if self.is_narrowed() {
             let note = phrase!("The lines of this table limit which events may happen.");
-            notes.push(note.english());
+            notes.push(note);
         }
         if self.cells.iter().any(|(cell, _)| cell.looks_ahead) {
-            notes.push(
-                phrase!("Progress is checked on one schedule from each state, not on all.")
-                    .english(),
-            );
+            notes.push(phrase!("Progress is checked on one schedule from each state, not on all."));
         }
         for scope in self.cells.iter().filter_map(|(_, verdict)| verdict.as_ref()?.narrower_scope) {
-            let note = worded!("Some ✓ mean less: {0}", scope);
+            let note = phrase!("Some ✓ mean less: {0}", scope);
             notes.extend((!notes.contains(&note)).then_some(note));
         }
         notes

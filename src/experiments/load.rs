@@ -13,6 +13,7 @@ use crate::model::operation::Operation;
 use crate::scenario::run::{self, Driver};
 use crate::scenario::{Pace, Scenario, Step};
 use crate::world::{Refusal, Schedule, World};
+use stdx::{Phrase, Say};
 
 #[derive(Clone, Debug)]
 pub(crate) struct Request {
@@ -49,12 +50,12 @@ pub(crate) struct LoadedRun<O = ()> {
 
 impl<O: Observer> LoadedRun<O> {
     /// Starts the cluster of a scenario's header, without its workload and its steps.
-    pub fn new(header: &Scenario, observer: O) -> Result<Self, String> {
+    pub fn new(header: &Scenario, observer: O) -> Result<Self, Phrase> {
         let mut scenario =
             Scenario { steps: Vec::new(), open_at: 0, pace: Pace::ByTime, ..header.clone() };
         scenario.config.workload = None;
         let world = scenario.entry().world(scenario.config.clone());
-        let world = world.map_err(|error| error.to_string())?;
+        let world = world.map_err(|error| error.said())?;
         let queues = vec![VecDeque::new(); scenario.config.clients.into()];
         Ok(LoadedRun { scenario, world, observer, requests: Vec::new(), queues, has_waited: false })
     }
@@ -77,7 +78,7 @@ impl<O: Observer> LoadedRun<O> {
     }
 
     /// Runs until a time. Requests that are due just then wait for the next call, so a fault can come first.
-    pub fn run_until(&mut self, until_ms: u64) -> Result<(), String> {
+    pub fn run_until(&mut self, until_ms: u64) -> Result<(), Phrase> {
         while self.world.now_ms() < until_ms {
             self.advance(until_ms)?;
         }
@@ -85,7 +86,7 @@ impl<O: Observer> LoadedRun<O> {
     }
 
     /// Sends the requests that are due, and runs through the next millisecond in which anything happens.
-    pub fn advance(&mut self, limit_ms: u64) -> Result<(), String> {
+    pub fn advance(&mut self, limit_ms: u64) -> Result<(), Phrase> {
         let now_ms = self.world.now_ms();
         while let Some((_, index)) = self.next_request().filter(|(due_ms, _)| *due_ms <= now_ms) {
             let Request { client, node, operation, .. } = self.requests[index].0.clone();
@@ -112,12 +113,12 @@ impl<O: Observer> LoadedRun<O> {
     }
 
     /// Carries out a step now, such as a fault.
-    pub fn step(&mut self, step: Step) -> Result<(), String> {
+    pub fn step(&mut self, step: Step) -> Result<(), Phrase> {
         // One `at` can stand for two, unless the first ended with a wait, which is an action too.
         if matches!(step, Step::At(_)) && !self.has_waited {
             self.scenario.steps.pop_if(|last| matches!(last, Step::At(_)));
         }
-        run::step(self, Pace::ByTime, &step).map_err(|error| error.to_string())?;
+        run::step(self, Pace::ByTime, &step).map_err(|error| error.said())?;
         self.scenario.steps.push(step);
         Ok(())
     }

@@ -8,20 +8,21 @@ use crate::model::ids::{ClientId, Endpoint, NodeId, NodeSet};
 use crate::model::operation::{GET, Operation, Outcome, PUT};
 use crate::scenario::Scenario;
 use crate::world::{ClientConditions, Config, World, bounds};
+use stdx::{Phrase, Say};
 
 /// Removes a scenario's workload and disks, and makes its clients wait long enough for its cluster.
 /// Returns the longest one-way delay of any link, in milliseconds.
-pub(super) fn prepare(scenario: &mut Scenario) -> Result<u64, String> {
+pub(super) fn prepare(scenario: &mut Scenario) -> Result<u64, Phrase> {
     let sheet = scenario.sheet();
     if ![GET, PUT].iter().all(|kind| sheet.operations.contains(kind))
         || reads_unwritten_value(scenario)
     {
-        return Err(format!("{} has no register to read and write", sheet.title));
+        return Err(format!("{} has no register to read and write", sheet.title).into());
     }
     scenario.config.workload = None;
     scenario.config.disks.clear();
     let world = scenario.entry().world(scenario.config.clone());
-    let world = world.map_err(|error| error.to_string())?;
+    let world = world.map_err(|error| error.said())?;
     let delay_ms = longest_delay_ms(&world);
     let timers = (0..scenario.config.nodes).flat_map(|node| world.timers(NodeId(node)));
     let timer_ms = timers.filter_map(|timer| timer.due_ms).max().unwrap_or(0);

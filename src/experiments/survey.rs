@@ -14,7 +14,7 @@ use crate::model::ids::{ClientId, NodeId};
 use crate::model::operation::Operation;
 use crate::scenario::Scenario;
 use crate::world::{Schedule, World};
-use stdx::compact_sort;
+use stdx::{Phrase, Say, compact_sort};
 
 const WRITER: ClientId = ClientId(0);
 const READER: ClientId = ClientId(1);
@@ -53,7 +53,7 @@ pub struct ReadsAfter {
 ///
 /// # Errors
 /// The protocol has no register, or the cluster cannot start.
-pub fn survey(scenario: &Scenario, seeds: u32) -> Result<Survey, String> {
+pub fn survey(scenario: &Scenario, seeds: u32) -> Result<Survey, Phrase> {
     let mut header = scenario.clone();
     header.config.clients = header.config.clients.max(2);
     let delay_ms = register::prepare(&mut header)?;
@@ -69,7 +69,7 @@ pub fn survey(scenario: &Scenario, seeds: u32) -> Result<Survey, String> {
         let mut config = header.config.clone();
         config.seed = seed.into();
         register::place_beside(&mut config, READER, read_at);
-        let world = header.entry().world(config).map_err(|error| error.to_string())?;
+        let world = header.entry().world(config).map_err(|error| error.said())?;
         survey.add(world, delay_ms, write_at, read_at);
         // A write that spreads by timers can outlast the waits. All seeds then run again with one more.
         let last = survey.staleness[waits_ms.len() - 1];

@@ -28,6 +28,7 @@ use consistency::Verdict;
 use stdx::conclusion::{Conclusion, Findings, LIMIT};
 use stdx::stable_hash::{Purpose, draw};
 use stdx::wording::counted;
+use stdx::{Phrase, Say};
 
 /// The time that faults go on, in milliseconds.
 const FAULTS_MS: u64 = 5_000;
@@ -47,7 +48,7 @@ pub struct SweepRun {
     /// The number of client operations answered.
     pub answered: usize,
     /// The fault, in words; `None` where nothing went wrong.
-    pub failure: Option<String>,
+    pub failure: Option<Phrase>,
     /// The run as a scenario, where something went wrong.
     pub scenario: Option<Scenario>,
     /// The number of its runs that were judged by the protocol's guarantee.
@@ -59,7 +60,7 @@ pub struct SweepRun {
 impl SweepRun {
     /// True if the failing run exceeds the budget that its design declares, even when it is reduced.
     pub fn is_beyond_budget(&self) -> bool {
-        self.failure.as_ref().is_some_and(|why| why.contains(design::BEYOND_BUDGET))
+        self.failure.as_ref().is_some_and(|why| why.as_str().contains(design::BEYOND_BUDGET))
     }
 }
 
@@ -67,7 +68,7 @@ impl SweepRun {
 ///
 /// # Errors
 /// The scenario cannot be opened; a bug.
-pub fn sweep_seed(protocol: u8, seed: u64, without: &[RuleId]) -> Result<SweepRun, String> {
+pub fn sweep_seed(protocol: u8, seed: u64, without: &[RuleId]) -> Result<SweepRun, Phrase> {
     sweep_seed_of(&Scenario::new(protocol), seed, without)
 }
 
@@ -79,7 +80,7 @@ pub fn sweep_seed_of(
     scenario: &Scenario,
     seed: u64,
     without: &[RuleId],
-) -> Result<SweepRun, String> {
+) -> Result<SweepRun, Phrase> {
     Sweep::new(scenario, without).run(seed)
 }
 
@@ -140,7 +141,7 @@ pub struct Sweep<'a> {
     unjudged: Option<&'static str>,
     has_run: bool,
     /// The first limit that cut a run or the check of its history short.
-    limit: Option<String>,
+    limit: Option<Phrase>,
     keeps_nodes: bool,
     keeps_settings: bool,
 }
@@ -179,7 +180,7 @@ impl<'a> Sweep<'a> {
     ///
     /// # Errors
     /// As [`sweep_seed`].
-    pub fn run(&mut self, seed: u64) -> Result<SweepRun, String> {
+    pub fn run(&mut self, seed: u64) -> Result<SweepRun, Phrase> {
         let run = run_seed(self, seed)?;
         self.unjudged = self.unjudged.or(run.unjudged.first().copied());
         self.has_run = true;
@@ -197,23 +198,25 @@ impl<'a> Sweep<'a> {
         if promises && !self.has_telling_history {
             let text =
                 "No read returned in a history that was checked, so consistency was not tested.";
-            caveats.push(Caveat::gap("no-evidence", text.to_owned()));
+            caveats.push(Caveat::gap("no-evidence", text.into()));
         }
         if let Some(why) = self.unjudged {
-            caveats
-                .push(Caveat::note("unjudged", format!("Some histories were not checked: {why}.")));
+            caveats.push(Caveat::note(
+                "unjudged",
+                format!("Some histories were not checked: {why}.").into(),
+            ));
         }
         caveats.extend(self.limit.clone().map(|text| Caveat::gap(LIMIT, text)));
         caveats.extend(self.left_out.caveat());
         caveats.extend(self.left_out.declared(config));
         if !self.has_run {
-            caveats.push(Caveat::gap("no-evidence", "No seed was run.".to_owned()));
+            caveats.push(Caveat::gap("no-evidence", "No seed was run.".into()));
         }
         caveats
     }
 }
 
-fn run_seed(sweep: &mut Sweep<'_>, seed: u64) -> Result<SweepRun, String> {
+fn run_seed(sweep: &mut Sweep<'_>, seed: u64) -> Result<SweepRun, Phrase> {
     let (mut work, mut states) = (0, 0);
     let mut run = SweepRun {
         seed,
@@ -235,7 +238,7 @@ fn run_seed(sweep: &mut Sweep<'_>, seed: u64) -> Result<SweepRun, String> {
         if salt == PLAIN {
             plain::slow_down(&mut scenario.config, &mut chaos);
         }
-        let mut timeline = Timeline::open(scenario).map_err(|error| error.to_string())?;
+        let mut timeline = Timeline::open(scenario).map_err(|error| error.said())?;
         if salt == STRAINED && !tolerance::has_claims(timeline.world()) {
             break;
         }
@@ -249,7 +252,9 @@ fn run_seed(sweep: &mut Sweep<'_>, seed: u64) -> Result<SweepRun, String> {
         let failure = match end.within_bounds().err().or(too_long) {
             // A run that cannot continue says nothing about progress.
             Some(bound) if end.violations().is_empty() => {
-                sweep.limit.get_or_insert(format!("A limit ended a run of seed {seed}: {bound}."));
+                sweep
+                    .limit
+                    .get_or_insert(format!("A limit ended a run of seed {seed}: {bound}.").into());
                 failure.filter(|why| !why.starts_with(NO_PROGRESS))
             }
             _ if end.coverage().cutoffs.has_limit() => {
@@ -268,7 +273,7 @@ fn run_seed(sweep: &mut Sweep<'_>, seed: u64) -> Result<SweepRun, String> {
         (work, states) = (work + end.work(), states + index + 1);
         if let Some(why) = failure {
             let failing = timeline.export(Moment { branch: BranchId(0), index });
-            run.failure = Some(why + &design::beyond_budget(&failing).unwrap_or_default());
+            run.failure = Some((why + &design::beyond_budget(&failing).unwrap_or_default()).into());
             run.scenario = Some(failing);
             break;
         }
@@ -291,14 +296,14 @@ fn with_faults(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<String> {
 fn broken_promise(
     timeline: &Timeline,
     run: &mut SweepRun,
-    limit: &mut Option<String>,
+    limit: &mut Option<Phrase>,
 ) -> Option<String> {
     let (model, violation) = match judge_promise(timeline.world()) {
         Ok((_, Verdict::GaveUp(why))) => {
-            limit.get_or_insert(format!(
-                "The check of a history of seed {} reached a limit: {why}.",
-                run.seed
-            ));
+            limit.get_or_insert(
+                format!("The check of a history of seed {} reached a limit: {why}.", run.seed)
+                    .into(),
+            );
             run.unjudged.push(why);
             return None;
         }

@@ -160,7 +160,7 @@ impl Tally {
 
     /// Violated if an order deadlocks, or has a result that no serial order gives.
     pub fn conclusion(&self) -> Conclusion {
-        let (mut findings, summary) = (Findings::default(), self.summary().english() + ".");
+        let (mut findings, summary) = (Findings::default(), format!("{}.", self.summary()));
         let summary = summary[..1].to_uppercase() + &summary[1..];
         if self.deadlock.count > 0 {
             findings.violation("deadlock", &summary);

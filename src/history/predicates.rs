@@ -28,7 +28,7 @@ pub(crate) fn as_items(steps: &[ScheduleStep]) -> Vec<ScheduleStep> {
         if let Some(matching @ [_, ..]) = step.matching.as_deref()
             && !derived.iter().any(|row| row.is_read_by(step))
         {
-            derived.push(DerivedRow::of(steps, &step.key, matching));
+            derived.push(DerivedRow::of(steps, step.key.as_str(), matching));
         }
     }
     let mut items = Vec::new();
@@ -62,14 +62,15 @@ fn source(steps: &[ScheduleStep], at: usize) -> Option<usize> {
     let writer = (*writer)?;
     steps[..at]
         .iter()
-        .rposition(|it| writes(it, key) && it.transaction == writer && it.value == *value)
+        .rposition(|it| writes(it, key.as_str()) && it.transaction == writer && it.value == *value)
 }
 
 /// The value of a write, with a prime for each earlier write of the same value to its row.
 fn unique_value(steps: &[ScheduleStep], at: usize) -> String {
     let ScheduleStep { transaction, key, value, .. } = &steps[at];
-    let earlier = steps[..at].iter().filter(|it| writes(it, key) && it.value == *value).count();
-    let value = if value.is_empty() && *transaction > 0 { DELETED } else { value };
+    let earlier =
+        steps[..at].iter().filter(|it| writes(it, key.as_str()) && it.value == *value).count();
+    let value = if value.is_empty() && *transaction > 0 { DELETED } else { value.as_str() };
     value.to_owned() + &"′".repeat(earlier)
 }
 

@@ -24,7 +24,7 @@ pub(super) fn history_of(steps: &[ScheduleStep]) -> History {
         if steps[..at].iter().any(|earlier| earlier.key == step.key) {
             continue;
         }
-        let row = Row::of(&history, steps, &step.key);
+        let row = Row::of(&history, steps, step.key.as_str());
         if row.has_hidden_order(&history) {
             row.turn_into_list(&mut history);
             let committed = row.versions.iter().filter(|it| it.is_committed);

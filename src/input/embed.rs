@@ -4,6 +4,7 @@
 use std::ops::RangeInclusive;
 
 use language::perhaps;
+use stdx::Phrase;
 
 use super::names::no_such;
 use super::target::Target;
@@ -34,12 +35,12 @@ pub const ATTRIBUTES: &[&str] = &[
 ];
 
 /// A message for each unknown attribute and invalid value. The run itself is not looked up.
-pub fn mistakes(attributes: &[(String, String)]) -> Vec<String> {
+pub fn mistakes(attributes: &[(String, String)]) -> Vec<Phrase> {
     let has_scenario =
         attributes.iter().any(|(name, value)| name == "scenario" && !value.is_empty());
     let mistake = |(name, value): &(String, String)| match &**name {
         "nodes" | "seed" if has_scenario => {
-            Some(format!("`{name}` needs `protocol`; a scenario sets this in its own text"))
+            Some(format!("`{name}` needs `protocol`; a scenario sets this in its own text").into())
         }
         _ => check_value(name, value).err(),
     };
@@ -55,7 +56,7 @@ pub fn scenario_address(value: &str) -> Option<String> {
     }
 }
 
-pub(super) fn check_value(name: &str, value: &str) -> Result<(), String> {
+pub(super) fn check_value(name: &str, value: &str) -> Result<(), Phrase> {
     let expect = |is_valid: bool, expected: &str| match is_valid || value.is_empty() {
         true => Ok(()),
         false => Err(unexpected(name, value, expected)),
@@ -103,8 +104,8 @@ pub(super) fn check_value(name: &str, value: &str) -> Result<(), String> {
     }
 }
 
-pub(super) fn unexpected(name: &str, value: &str, expected: &str) -> String {
-    format!("`{name}`: expected {expected}, found “{value}”")
+pub(super) fn unexpected(name: &str, value: &str, expected: &str) -> Phrase {
+    format!("`{name}`: expected {expected}, found “{value}”").into()
 }
 
 pub(super) fn is_number(text: &str, range: RangeInclusive<u64>) -> bool {

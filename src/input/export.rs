@@ -1,7 +1,7 @@
 //! Finds the run in the files that the Share panel saves.
 
 use serde::Deserialize;
-use stdx::{text_file, worded};
+use stdx::{Phrase, phrase, text_file};
 
 use super::target::Target;
 
@@ -14,11 +14,11 @@ struct Export {
     scenario: Option<String>,
 }
 
-pub(super) fn in_json(text: &str) -> Result<Target, String> {
+pub(super) fn in_json(text: &str) -> Result<Target, Phrase> {
     let export: Export = serde_json::from_str(&text_file::plain(text))
-        .map_err(|error| worded!("the exported run is damaged: {0}", error))?;
+        .map_err(|error| phrase!("the exported run is damaged: {0}", error.to_string()))?;
     if export.version != VERSION {
-        return Err(worded!(
+        return Err(phrase!(
             "the exported run has version {0}, expected {1}",
             export.version,
             VERSION
@@ -27,13 +27,13 @@ pub(super) fn in_json(text: &str) -> Result<Target, String> {
     // Only the link has the step and the fingerprints. A very long run has none.
     let target = export.link.map(Target::Packed).or(export.scenario.map(Target::Text));
     target
-        .ok_or_else(|| worded!("the exported run has neither `{0}` nor `{1}`", "link", "scenario"))
+        .ok_or_else(|| phrase!("the exported run has neither `{0}` nor `{1}`", "link", "scenario"))
 }
 
 /// The address in a replay. Its other texts are escaped, so its first link is the right one.
-pub(super) fn in_replay(html: &str) -> Result<&str, String> {
+pub(super) fn in_replay(html: &str) -> Result<&str, Phrase> {
     let address = html.split_once("<a href=\"").and_then(|(_, rest)| rest.split('"').next());
     address.ok_or_else(|| {
-        worded!("this replay has pictures but no link; export the run as {0}", "JSON")
+        phrase!("this replay has pictures but no link; export the run as {0}", "JSON")
     })
 }

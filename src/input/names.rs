@@ -1,6 +1,7 @@
 //! Built-in names.
 
 use language::perhaps;
+use stdx::Phrase;
 
 use crate::protocols::written::examples;
 use crate::protocols::{self, wasm};
@@ -23,6 +24,6 @@ pub(super) fn no_such<'a>(
     what: &str,
     name: &str,
     known: impl IntoIterator<Item = &'a str>,
-) -> String {
-    perhaps(name, known).after(format!("there is no {what} “{name}”"))
+) -> Phrase {
+    perhaps(name, known).after(format!("there is no {what} “{name}”").into())
 }

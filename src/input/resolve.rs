@@ -3,6 +3,7 @@
 use std::sync::LazyLock;
 
 use files::Kind;
+use stdx::{Phrase, Say};
 
 use super::embed;
 use super::names::no_such;
@@ -24,19 +25,19 @@ const PARAMETERS: [&str; 10] =
 ///
 /// # Errors
 /// The text is damaged, or holds no run.
-pub fn run_in(kind: Kind, text: &str) -> Result<Link, String> {
+pub fn run_in(kind: Kind, text: &str) -> Result<Link, Phrase> {
     let run = match Target::in_file(kind, text)?.0 {
         Target::Lesson(id) => match lesson(&id)?.task {
             Task::Lesson(lesson) => run_of(&Target::BuiltIn(lesson.scenario))?,
             Task::Challenge(challenge) => run_of(&Target::Text(challenge.start))?,
-            Task::Exercise(exercise) => Some(unrecorded(
-                program::read(&exercise.program).map_err(|error| error.to_string())?,
-            )),
+            Task::Exercise(exercise) => {
+                Some(unrecorded(program::read(&exercise.program).map_err(|error| error.said())?))
+            }
         },
         target => run_of(&target)?,
     };
     run.ok_or_else(|| {
-        "the address shows several runs; open one of them in the playground and share it".to_owned()
+        "the address shows several runs; open one of them in the playground and share it".into()
     })
 }
 
@@ -57,17 +58,17 @@ pub fn blocks_in(kind: Kind, text: &str) -> Blocks {
 ///
 /// # Errors
 /// The page would refuse the address, or ignore a part of it.
-pub fn check_address(address: &str) -> Result<Option<Link>, String> {
+pub fn check_address(address: &str) -> Result<Option<Link>, Phrase> {
     let parsed = Address::parse(address);
     let page = parsed.segments().next().unwrap_or_default();
-    let mistakes: Vec<String> = match page {
+    let mistakes: Vec<Phrase> = match page {
         "embed" => embed::mistakes(&parsed.parameters),
         _ => (parsed.parameters.iter())
             .filter_map(|(name, value)| check_parameter(&parsed, name, value).err())
             .collect(),
     };
     if !mistakes.is_empty() {
-        return Err(format!("the address: {}", mistakes.join("; ")));
+        return Err(format!("the address: {}", Phrase::join(mistakes, "; ")).into());
     }
     match Target::in_file(Kind::Link, address)?.0 {
         // Only a frame takes parameters such as `autoplay`.
@@ -80,11 +81,11 @@ fn unrecorded(scenario: Scenario) -> Link {
     Link { scenario, recorded: None }
 }
 
-fn run_of(target: &Target) -> Result<Option<Link>, String> {
+fn run_of(target: &Target) -> Result<Option<Link>, Phrase> {
     let parse = |source| text::parse(source).map_err(|error| format!("the scenario: {error}"));
     match target {
         Target::Packed(packed) => {
-            link::decode(packed).map(Some).map_err(|error| format!("the link: {error}"))
+            link::decode(packed).map(Some).map_err(|error| format!("the link: {error}").into())
         }
         Target::Text(source) => Ok(Some(unrecorded(parse(source)?))),
         Target::BuiltIn(id) => match presets::find(id) {
@@ -92,16 +93,16 @@ fn run_of(target: &Target) -> Result<Option<Link>, String> {
             None => Err(no_such("scenario", id, presets::all().iter().map(|preset| preset.id))),
         },
         Target::Setup(query) => {
-            Ok(link::from_query(query).map_err(|error| error.to_string())?.map(unrecorded))
+            Ok(link::from_query(query).map_err(|error| error.said())?.map(unrecorded))
         }
         Target::Lesson(id) => lesson(id).map(|_| None),
         Target::Script(name) | Target::Comparison(name) if name.is_empty() => Ok(None),
         Target::Script(script) => {
             Script::parse(script).map(|_| None).map_err(|error| error.message)
         }
-        Target::Comparison(packed) if link::is_versioned(packed) => {
-            Comparison::decode(packed).map(|_| None).map_err(|error| format!("the link: {error}"))
-        }
+        Target::Comparison(packed) if link::is_versioned(packed) => Comparison::decode(packed)
+            .map(|_| None)
+            .map_err(|error| format!("the link: {error}").into()),
         Target::Comparison(id) if QUESTIONS.iter().any(|(known, _)| known == id) => Ok(None),
         Target::Comparison(id) => Err(no_such("comparison", id, QUESTIONS.map(|(id, _)| id))),
     }
@@ -120,13 +121,13 @@ pub(super) static LESSONS: LazyLock<Vec<Item>> = LazyLock::new(|| {
     chapters.flat_map(|(_, text)| course::parse(text)).flat_map(|chapter| chapter.items).collect()
 });
 
-fn lesson(id: &str) -> Result<Item, String> {
+fn lesson(id: &str) -> Result<Item, Phrase> {
     let found = LESSONS.iter().find(|item| item.id == id).cloned();
     found.ok_or_else(|| no_such("lesson", id, LESSONS.iter().map(|item| &*item.id)))
 }
 
 /// Unknown parameters may be the host's, so only misspellings of ours are mistakes.
-fn check_parameter(address: &Address, name: &str, value: &str) -> Result<(), String> {
+fn check_parameter(address: &Address, name: &str, value: &str) -> Result<(), Phrase> {
     let is_comparison = address.segments().next() == Some("compare.html");
     let number = |least, most| match embed::is_number(value, least..=most) {
         true => Ok(()),
@@ -151,9 +152,9 @@ fn check_parameter(address: &Address, name: &str, value: &str) -> Result<(), Str
 }
 
 /// Validates the right side of a comparison.
-fn check_partner(address: &Address, protocol: &str) -> Result<(), String> {
+fn check_partner(address: &Address, protocol: &str) -> Result<(), Phrase> {
     if address.fragment.is_empty() {
-        return Err("`with` needs the link of a run after `#`".to_owned());
+        return Err("`with` needs the link of a run after `#`".into());
     }
     let (place, _) = protocols::find(protocol)
         .ok_or_else(|| no_such("protocol", protocol, REGISTRY.iter().map(protocols::Entry::id)))?;
@@ -167,7 +168,9 @@ fn check_partner(address: &Address, protocol: &str) -> Result<(), String> {
         let Some(id) = name.strip_prefix("set.").filter(|id| *id != "rules.off") else { continue };
         let setting = (settings.iter().find(|setting| setting.id == id))
             .ok_or_else(|| no_such("setting", id, settings.iter().map(|setting| setting.id)))?;
-        setting.parse(value).map_err(|expected| embed::unexpected(name, value, &expected))?;
+        setting
+            .parse(value)
+            .map_err(|expected| embed::unexpected(name, value, expected.as_str()))?;
     }
     Ok(())
 }

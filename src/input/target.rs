@@ -2,7 +2,7 @@
 //! scenarios and lessons by itself.
 
 use files::Kind;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 use super::export;
 use crate::scenario::link::address::Address;
@@ -33,14 +33,14 @@ pub(crate) enum Target {
 
 impl Target {
     /// The subject of a link, export or replay, and the address that names it.
-    pub fn in_file(kind: Kind, text: &str) -> Result<(Target, Address), String> {
+    pub fn in_file(kind: Kind, text: &str) -> Result<(Target, Address), Phrase> {
         let address = Address::parse(match kind {
             Kind::Export => return Ok((export::in_json(text)?, Address::parse(""))),
             Kind::Replay => export::in_replay(text)?,
             _ => text,
         });
         let target = Target::of(&address).ok_or_else(|| {
-            worded!(
+            phrase!(
                 "the address names no run; expected {0}",
                 "`#v1.…`, `?scenario=…`, `?protocol=…`"
             )

@@ -6,7 +6,7 @@
 
 use std::fmt;
 use std::hash::{Hash, Hasher};
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// A kind of event that a [`Budget`] limits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -188,10 +188,10 @@ impl Budget {
     }
 
     /// The budget that an option asks for: `+crashes=1,drops=1` adds to this one, and other text replaces it.
-    pub(crate) fn changed_by(mut self, text: &str) -> Result<Self, String> {
+    pub(crate) fn changed_by(mut self, text: &str) -> Result<Self, Phrase> {
         if !Budget::is_addition(text) {
             return match text.split(',').any(Budget::is_addition) {
-                true => Err(worded!("“+” before the whole budget, found “{0}”", text)),
+                true => Err(phrase!("“+” before the whole budget, found “{0}”", text)),
                 false => Budget::parse(text),
             };
         }
@@ -203,7 +203,7 @@ impl Budget {
                 .zip(added.0)
                 .for_each(|(own, added)| *own = own.saturating_add(added));
             if self.numbers().any(|number| number > MOST) {
-                return Err(worded!("a sum of at most {0}, found “{1}”", MOST, part));
+                return Err(phrase!("a sum of at most {0}, found “{1}”", MOST, part));
             }
         }
         Ok(self)
@@ -217,19 +217,19 @@ impl Budget {
     ///
     /// # Errors
     /// Says what was expected.
-    pub fn parse(text: &str) -> Result<Self, String> {
+    pub fn parse(text: &str) -> Result<Self, Phrase> {
         let mut budget = Budget::default();
         for part in text.split(',').map(str::trim).filter(|part| !part.is_empty()) {
             let kinds = || KINDS.map(|(kind, _)| kind.name()).join(", ");
             let Some((word, number)) = part.split_once('=') else {
-                return Err(worded!("a budget such as timers=3, found “{0}”", part));
+                return Err(phrase!("a budget such as timers=3, found “{0}”", part));
             };
             let Some(kind) = BudgetedEvent::of_word(word) else {
-                return Err(worded!("a kind of event ({0}), found “{1}”", kinds(), word));
+                return Err(phrase!("a kind of event ({0}), found “{1}”", kinds(), word));
             };
             match number.parse() {
                 Ok(number) if number <= MOST => budget = budget.with(kind, number),
-                _ => return Err(format!("0 to {MOST} {word}, found “{number}”")),
+                _ => return Err(format!("0 to {MOST} {word}, found “{number}”").into()),
             }
         }
         Ok(budget)

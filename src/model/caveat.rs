@@ -1,9 +1,8 @@
 //! What a checker says beside its verdict: what it did not check, and what the verdict assumes.
 
 use serde::Serialize;
+use stdx::Phrase;
 use stdx::conclusion::{BOUND, Findings};
-
-use crate::model::text;
 
 /// One limit of a verdict.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -13,8 +12,8 @@ pub struct Caveat {
     /// A stable word for programs; `docs/search-reference.md` lists them.
     pub kind: &'static str,
     /// A sentence.
-    #[serde(serialize_with = "text::one")]
-    pub text: String,
+    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    pub text: Phrase,
     /// True if something declared was not checked, so that finding nothing is no pass.
     pub inconclusive: bool,
 }
@@ -37,12 +36,12 @@ impl Caveat {
     }
 
     /// A limit within which the verdict stands.
-    pub(crate) fn note(kind: &'static str, text: String) -> Self {
+    pub(crate) fn note(kind: &'static str, text: Phrase) -> Self {
         Caveat { kind, text, inconclusive: false }
     }
 
     /// A reason why there is no verdict.
-    pub(crate) fn gap(kind: &'static str, text: String) -> Self {
+    pub(crate) fn gap(kind: &'static str, text: Phrase) -> Self {
         Caveat { kind, text, inconclusive: true }
     }
 }

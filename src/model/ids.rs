@@ -40,6 +40,8 @@ impl fmt::Display for NodeId {
     }
 }
 
+stdx::said_as_printed!(NodeId);
+
 /// A client, counted from zero and printed as a letter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(transparent)]
@@ -57,6 +59,8 @@ impl fmt::Display for ClientId {
         write!(f, "{}", char::from(b'A' + self.0.min(CLIENTS_MAX - 1)))
     }
 }
+
+stdx::said_as_printed!(ClientId);
 
 /// Either end of a message: a node or a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -116,6 +120,8 @@ impl fmt::Display for Endpoint {
         }
     }
 }
+
+stdx::said_as_printed!(Endpoint);
 
 /// A message in flight. Ids count up along a run and stay out of the fingerprint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]

@@ -2,9 +2,9 @@
 //! data without pixels.
 
 use serde::Serialize;
+use stdx::Phrase;
 
 use crate::model::picture::Cell;
-use crate::model::text;
 
 /// The steps of a run that a diagram shows together.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -33,8 +33,7 @@ pub(crate) struct LaneEvent {
     /// The node or client at which it happens.
     pub at: Option<u16>,
     /// The name of its timer or command.
-    #[serde(serialize_with = "text::one")]
-    pub cause: String,
+    pub cause: Phrase,
     /// True if the cause is a command.
     #[serde(skip)]
     pub is_command: bool,
@@ -68,8 +67,7 @@ pub(crate) struct Arrow {
     /// The receiver.
     pub to: u16,
     /// Its label.
-    #[serde(serialize_with = "text::one")]
-    pub text: String,
+    pub text: Phrase,
     /// The period whose colour it has.
     pub period: u64,
     /// True if a Byzantine node sent it.
@@ -91,8 +89,7 @@ pub(crate) struct LaneMark {
     /// Tells the marks of one kind at a node apart: a mark replaces the one before it in its slot.
     pub slot: u64,
     /// The name of the slot.
-    #[serde(serialize_with = "text::one")]
-    pub name: String,
+    pub name: Phrase,
     /// Its words. A span that is `Missing` has ended.
     pub cell: Cell,
     /// The numbers that its kind needs.
@@ -148,6 +145,6 @@ impl LaneMarkKind {
 impl LaneMark {
     /// A mark without a name or numbers.
     pub fn new(kind: LaneMarkKind, node: u16, slot: u64, cell: Cell) -> Self {
-        LaneMark { kind, node, slot, name: String::new(), cell, numbers: Vec::new() }
+        LaneMark { kind, node, slot, name: Phrase::default(), cell, numbers: Vec::new() }
     }
 }

@@ -9,7 +9,6 @@ pub mod ids;
 pub mod initial_data;
 pub mod lanes;
 pub mod operation;
-pub mod phrase;
 pub(crate) mod picture;
 pub mod request;
 pub(crate) mod schedule;

@@ -5,7 +5,7 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use serde::Serialize;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// A key or a value: short text, shared rather than copied.
 pub type Text = Arc<str>;
@@ -200,19 +200,21 @@ impl Operation {
     }
 
     /// In a few characters, for where there is little room: `x=5`.
-    pub fn brief(&self) -> String {
+    pub fn brief(&self) -> Phrase {
         match self {
-            Operation::Get { key } => format!("{key}?"),
-            Operation::Put { key, value } => format!("{key}={value}"),
-            Operation::Append { key, value } => format!("{key}+{value}"),
-            Operation::Cas { key, expected, value } => format!("{key}:{expected}→{value}"),
-            Operation::Delete { key } => format!("{key}=∅"),
-            Operation::Enqueue { queue, value } => format!("{queue}←{value}"),
-            Operation::Dequeue { queue } => format!("{queue}→"),
-            Operation::Transfer { payer, payee, amount } => format!("{payer}→{payee} {amount}"),
-            Operation::Propose { value } => value.to_string(),
-            Operation::Stamp { key } => worded!("{0}=now", key),
-            Operation::Lock { .. } | Operation::Unlock { .. } => self.to_string(),
+            Operation::Get { key } => format!("{key}?").into(),
+            Operation::Put { key, value } => format!("{key}={value}").into(),
+            Operation::Append { key, value } => format!("{key}+{value}").into(),
+            Operation::Cas { key, expected, value } => format!("{key}:{expected}→{value}").into(),
+            Operation::Delete { key } => format!("{key}=∅").into(),
+            Operation::Enqueue { queue, value } => format!("{queue}←{value}").into(),
+            Operation::Dequeue { queue } => format!("{queue}→").into(),
+            Operation::Transfer { payer, payee, amount } => {
+                format!("{payer}→{payee} {amount}").into()
+            }
+            Operation::Propose { value } => value.said(),
+            Operation::Stamp { key } => phrase!("{0}=now", key),
+            Operation::Lock { .. } | Operation::Unlock { .. } => self.said(),
         }
     }
 
@@ -232,34 +234,34 @@ impl Operation {
     ///
     /// # Errors
     /// Says what was expected, for showing to the person who wrote it.
-    pub fn parse(words: &[&str]) -> Result<Self, String> {
+    pub fn parse(words: &[&str]) -> Result<Self, Phrase> {
         for word in words.iter().skip(1) {
             if word.is_empty() {
-                return Err("a key or value of at least one character".to_owned());
+                return Err("a key or value of at least one character".into());
             }
             if word.starts_with('#') {
-                return Err("a key or value that does not begin with `#`".to_owned());
+                return Err("a key or value that does not begin with `#`".into());
             }
             if *word == "to" {
                 return Err(
-                    "a key or value other than `to`, which names the request's receiver".to_owned()
+                    "a key or value other than `to`, which names the request's receiver".into()
                 );
             }
             if word.len() > TEXT_BYTES_MAX {
-                return Err(worded!("at most {0} bytes in a key or value", TEXT_BYTES_MAX));
+                return Err(phrase!("at most {0} bytes in a key or value", TEXT_BYTES_MAX));
             }
         }
         Operation::from_words(words).ok_or_else(|| {
             let name = words.first().copied().unwrap_or_default();
             match OPERATION_KINDS.iter().find(|kind| kind.name == name) {
                 Some(kind) if kind.parts.contains(&"amount") => {
-                    worded!("{0}, the amount at most {1}", kind.form(), AMOUNT_MAX)
+                    phrase!("{0}, the amount at most {1}", kind.form(), AMOUNT_MAX)
                 }
-                Some(kind) => kind.form(),
+                Some(kind) => kind.form().into(),
                 None => {
                     let forms: Vec<String> =
                         OPERATION_KINDS.iter().map(|kind| kind.form()).collect();
-                    forms.join(", ")
+                    forms.join(", ").into()
                 }
             }
         })
@@ -275,6 +277,8 @@ impl fmt::Display for Operation {
         Ok(())
     }
 }
+
+stdx::said_as_printed!(Operation);
 
 /// The result of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -330,6 +334,8 @@ impl fmt::Display for Outcome {
         }
     }
 }
+
+stdx::said_as_printed!(Outcome);
 
 #[cfg(test)]
 mod tests {

@@ -1,9 +1,9 @@
 //! A schedule: the interleaved steps of transactions, as source code reports them by `show(schedule = …)`.
 
 use serde::Serialize;
+use stdx::Phrase;
 
 use super::picture::Cell;
-use crate::model::text;
 
 /// A schedule with the words of its figure.
 #[derive(Clone, Debug, Default)]
@@ -14,7 +14,7 @@ use crate::model::text;
 pub(crate) struct Schedule {
     pub steps: Vec<ScheduleStep>,
     /// What each transaction is for, from T1 on.
-    pub titles: Vec<String>,
+    pub titles: Vec<Phrase>,
     /// The name of a number that the application cares about, and that number.
     pub gauge: Vec<Cell>,
     /// The index of the setting that selects an isolation level, and the name of each value.
@@ -26,10 +26,8 @@ pub(crate) struct Schedule {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct LevelName {
     /// Such as a database; may be empty.
-    #[serde(serialize_with = "text::one")]
-    pub family: String,
-    #[serde(serialize_with = "text::one")]
-    pub name: String,
+    pub family: Phrase,
+    pub name: Phrase,
 }
 
 /// A run that provokes an anomaly.
@@ -40,7 +38,7 @@ pub(crate) struct LevelName {
 )]
 pub(crate) struct AnomalyTest {
     /// Hermitage's abbreviation, such as `G1a`.
-    pub anomaly: String,
+    pub anomaly: Phrase,
     /// The index of the setting that selects the transactions, and its value.
     pub setting: (usize, u32),
     /// The index of each action of the run.

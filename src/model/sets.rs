@@ -223,3 +223,5 @@ impl fmt::Display for NodeSet {
         EndpointSet::from(*self).fmt(f)
     }
 }
+
+stdx::said_as_printed!(NodeSet);

@@ -4,7 +4,7 @@
 //! field is missing here.
 
 use serde::Serialize;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 use crate::model::text;
 
@@ -21,8 +21,7 @@ pub struct NodeView {
     /// The term, ballot or view it is in.
     pub period: u64,
     /// The two or three facts that matter, short enough to stand in the node.
-    #[serde(serialize_with = "text::each")]
-    pub badges: Vec<String>,
+    pub badges: Vec<Phrase>,
     /// The state that survives a crash.
     #[serde(serialize_with = "text::fields")]
     pub durable: Vec<Field>,
@@ -57,15 +56,15 @@ pub enum Shape {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Field {
     /// The name, in the paper's words.
-    pub name: String,
+    pub name: Phrase,
     /// The value in words.
-    pub value: String,
+    pub value: Phrase,
 }
 
 impl Field {
-    /// A field from anything that prints.
-    pub fn new(name: impl Into<String>, value: impl ToString) -> Self {
-        Field { name: name.into(), value: value.to_string() }
+    /// A field from a name and a value, such as a text, a number or an id.
+    pub fn new(name: impl Say, value: impl Say) -> Self {
+        Field { name: name.said(), value: value.said() }
     }
 }
 
@@ -98,8 +97,7 @@ pub struct LogCell {
     /// The term, ballot or view it was made in.
     pub period: u64,
     /// Its text.
-    #[serde(serialize_with = "text::one")]
-    pub text: String,
+    pub text: Phrase,
     /// True if it is agreed for ever, as far as this node knows.
     pub committed: bool,
 }
@@ -122,13 +120,11 @@ pub struct Formula {
     #[serde(serialize_with = "text::name")]
     pub text: &'static str,
     /// With the numbers: `2 + 2 > 3`.
-    #[serde(serialize_with = "text::one")]
-    pub filled: String,
+    pub filled: Phrase,
     /// True if it holds.
     pub holds: bool,
     /// The consequence of its holding, or of its not holding.
-    #[serde(serialize_with = "text::one")]
-    pub meaning: String,
+    pub meaning: Phrase,
     /// The quorums it speaks of, by name and size. Drawn as sets of nodes that are as far apart as
     /// they can be: those that still meet are the nodes that carry the knowledge over.
     pub quorums: Vec<Quorum>,
@@ -142,12 +138,12 @@ impl Formula {
         text: &'static str,
         nodes: u16,
         [one, other]: [Quorum; 2],
-        meaning: impl FnOnce(Option<u32>) -> String,
+        meaning: impl FnOnce(Option<u32>) -> Phrase,
     ) -> Self {
         let shared = (one.size + other.size).checked_sub(nodes.into()).filter(|least| *least > 0);
         Formula {
             text,
-            filled: format!("{} + {} > {nodes}", one.size, other.size),
+            filled: format!("{} + {} > {nodes}", one.size, other.size).into(),
             holds: shared.is_some(),
             meaning: meaning(shared),
             quorums: vec![one, other],
@@ -162,13 +158,13 @@ impl Formula {
         let down = nodes.saturating_sub(waits_for);
         let holds = nodes > 2 * down;
         let meaning = match (holds, down) {
-            (true, 0) => "Some step waits for every node, so none may be down.".to_owned(),
-            (true, down) => worded!(
+            (true, 0) => "Some step waits for every node, so none may be down.".into(),
+            (true, down) => phrase!(
                 "With f = {0} of {1} down the others go on, but never both sides of a partition.",
                 down,
                 nodes
             ),
-            (false, down) => worded!(
+            (false, down) => phrase!(
                 "With f = {0} of {1} down the others go on, so both sides of a partition can.",
                 down,
                 nodes
@@ -176,7 +172,7 @@ impl Formula {
         };
         Formula {
             text: "N ≥ 2f + 1",
-            filled: format!("{nodes} ≥ 2·{down} + 1"),
+            filled: format!("{nodes} ≥ 2·{down} + 1").into(),
             holds,
             meaning,
             quorums: Vec::new(),
@@ -191,9 +187,9 @@ pub(crate) fn intersecting_quorum(nodes: u16, size: u32, other_size: u32) -> u32
 }
 
 /// The complaint about a quorum that is set larger than its cluster.
-pub fn larger_than_cluster(name: &str, size: u32, nodes: u16) -> Option<String> {
+pub fn larger_than_cluster(name: &str, size: u32, nodes: u16) -> Option<Phrase> {
     (size > u32::from(nodes)).then(|| {
-        worded!("{0} {1} can never be reached: the cluster has {2|node|nodes}", name, size, nodes)
+        phrase!("{0} {1} can never be reached: the cluster has {2|node|nodes}", name, size, nodes)
     })
 }
 
@@ -228,15 +224,15 @@ pub struct Meter {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MessageLabel {
     /// A few characters for the pill that flies.
-    pub short: String,
+    pub short: Phrase,
     /// Everything in it.
     pub fields: Vec<Field>,
 }
 
 impl MessageLabel {
     /// All fields in one line: `term 2 · last log 3`.
-    pub fn detail(&self) -> String {
-        let word = |field: &Field| worded!("{0} {1}", field.name, field.value);
-        self.fields.iter().map(word).collect::<Vec<_>>().join(" · ")
+    pub fn detail(&self) -> Phrase {
+        let word = |field: &Field| Phrase::field(&field.name, &field.value);
+        Phrase::join(self.fields.iter().map(word).collect(), " · ")
     }
 }

@@ -127,20 +127,6 @@ nodes: Array<number>,
 takesClients: boolean, fromMs: number, toMs: number,
 };
 
-/**
- * A named value.
- */
-export type Field = {
-/**
- * The name, in the paper's words.
- */
-name: string,
-/**
- * The value in words.
- */
-value: string,
-};
-
 export type Finding = { group: number,
 /**
  * One for each side, or one that is true of both.
@@ -332,7 +318,7 @@ ms: [number, number],
  * The content of a band, or of an operation.
  */
 export type Value = { "kind": "data", text: string,
-} | { "kind": "state", role: string, fields: Array<Field>,
+} | { "kind": "state", role: string, fields: { name: string | { english: string }, value: string }[],
 } | { "kind": "down" };
 
 /**

@@ -4,7 +4,7 @@ export type CellView = { state: "waiting" | "searching" | "holds" | "violated" |
 /**
  * The verdict in a few words.
  */
-text: string,
+text: Phrase,
 /**
  * The table's own words for the violation, which replace `text`.
  */
@@ -12,7 +12,7 @@ failure: Words | null,
 /**
  * The bounds of a tick, the length of a failing run, or the reason why the cell is undecided.
  */
-details: Array<string>,
+details: Array<Phrase>,
 /**
  * The English title of the cell's run.
  */
@@ -30,6 +30,11 @@ export type HeadingView = { title: Words, about: Words,
 lines: string,
 };
 
+/**
+ * A phrase with its parts, which the page translates where it shows it.
+ */
+export type Phrase = string | { english: string };
+
 export type TableView = {
 /**
  * The `table` block; its texts may be empty.
@@ -42,7 +47,7 @@ cells: Array<CellView>,
 /**
  * The meaning of a tick, and the bounds that all cells share.
  */
-notes: Array<string>,
+notes: Array<Phrase>,
 /**
  * True if options name the events that may happen in some cell.
  */

@@ -106,22 +106,9 @@ twoPrimaries: boolean,
 export type Mood = "plain" | "good" | "mixed" | "bad";
 
 /**
- * A sentence or word, or something that is written the same in every language.
+ * A phrase with its parts, which the page translates where it shows it.
  */
-export type Phrase = string | {
-/**
- * The English sentence with numbered holes.
- */
-template: string,
-/**
- * The values in the holes, by their numbers.
- */
-values: Array<Phrase>,
-/**
- * The key of the translation, if a count of one made `template` singular.
- */
-plural?: string,
-};
+export type Phrase = string | { english: string };
 
 /**
  * One fault.

@@ -2,6 +2,7 @@
 
 use consistency::formats::{history_in, omitted_from};
 use serde::Serialize;
+use stdx::Phrase;
 
 /// The files of a folder that make its history.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -14,7 +15,8 @@ pub(crate) struct HistoryFiles {
     /// The text that follows each file.
     separator: &'static str,
     /// Sentences on the runs and files that are left out.
-    omitted: Vec<String>,
+    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
+    omitted: Vec<Phrase>,
 }
 
 /// Chooses among paths as the command line does; `None` if no file is a history.

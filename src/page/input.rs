@@ -1,6 +1,7 @@
 //! Decides how the page opens a file or a damaged address.
 
 use files::Kind;
+use stdx::Phrase;
 
 use crate::input::target::{Target, comparison_address};
 use crate::scenario::link::address::Address;
@@ -43,7 +44,7 @@ pub(super) fn query_and_fragment(address: &Address) -> String {
 
 /// The way to open a file's run, and the value to open; `None` for a document without exactly one link. A
 /// `page` is always one of this site, whichever host the link names.
-pub fn route(kind: Kind, mut text: &str) -> Result<Option<(&'static str, String)>, String> {
+pub fn route(kind: Kind, mut text: &str) -> Result<Option<(&'static str, String)>, Phrase> {
     // The text may have mistakes, so the page edits it as the draft of this run.
     if kind == Kind::Sql {
         return Ok(Some((

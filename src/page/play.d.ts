@@ -15,24 +15,6 @@ export type MoveView = { id: string, title: Words, isPossible: boolean,
 };
 
 /**
- * A sentence or word, or something that is written the same in every language.
- */
-export type Phrase = string | {
-/**
- * The English sentence with numbered holes.
- */
-template: string,
-/**
- * The values in the holes, by their numbers.
- */
-values: Array<Phrase>,
-/**
- * The key of the translation, if a count of one made `template` singular.
- */
-plural?: string,
-};
-
-/**
  * The moves and goals at the present step.
  */
 export type PlayView = { moves: Array<MoveView>, goals: Array<GoalView>,
@@ -58,11 +40,11 @@ export type SituationView = {
 /**
  * Empty unless the run is steady at the present step.
  */
-sentences: Array<Phrase>,
+sentences: Array<string>,
 /**
  * The clause of the sentences that says what fails.
  */
-failure: Phrase | null,
+failure: string | null,
 /**
  * True if the run is stuck, or if no node changes any more. Later steps then tell nothing new.
  */

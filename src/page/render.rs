@@ -83,7 +83,7 @@ pub(crate) fn of_name(name: &str, scenarios: &str) -> Result<RenderInput, Sessio
             let mut known: Vec<&str> = scenarios.lines().chain(questions).collect();
             known.extend(REGISTRY.iter().map(|entry| -> &str { Entry::id(entry) }));
             let message = "there is no such file, and no built-in scenario, protocol or comparison";
-            SessionError::text(perhaps(name, known).after(message.to_owned()))
+            SessionError::text(perhaps(name, known).after(message.into()))
         })?)
     }))
 }
@@ -108,7 +108,7 @@ pub(crate) fn of_file(
         Kind::Source | Kind::Task => Subject::sample(program::read(content)?),
         Kind::Sql => Subject::new(SubjectKind::Text, text::print(&program::read_sql(content)?)),
         Kind::Link | Kind::Export | Kind::Replay => Subject::linked(kind, content)?,
-        _ => return Err(SessionError::text(kind.refusal("a run, a protocol or Markdown"))),
+        _ => return Err(SessionError::text(kind.refusal("a run, a protocol or Markdown").into())),
     }))
 }
 

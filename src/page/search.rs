@@ -7,6 +7,7 @@
 mod tests;
 
 use serde::Serialize;
+use stdx::{Phrase, Say};
 
 use super::fields::Fields;
 use crate::explore::{
@@ -191,7 +192,7 @@ impl SearchForm {
     }
 
     /// The form of a request; what it does not name is as on the command line.
-    fn from_request(lines: &[&str], options: &SearchOptions) -> Result<Self, String> {
+    fn from_request(lines: &[&str], options: &SearchOptions) -> Result<Self, Phrase> {
         let mut form =
             SearchForm { states: options.states.to_string(), ..SearchForm::new(options) };
         for line in lines {
@@ -211,7 +212,7 @@ impl SearchForm {
                 "states" => form.states = value,
                 "depth" => form.depth = value,
                 "goal" | "property" => {}
-                _ => return Err(format!("the form has no field for “{line}”")),
+                _ => return Err(format!("the form has no field for “{line}”").into()),
             }
         }
         let goals = values(lines, "goal").join("\n");
@@ -354,10 +355,10 @@ fn prefixed(option: &str, text: &str) -> Vec<String> {
 /// A mistake in the table.
 pub(crate) fn known_counterexamples(
     scenario: &Scenario,
-) -> Result<Vec<KnownCounterexample>, String> {
+) -> Result<Vec<KnownCounterexample>, Phrase> {
     let mut known = Vec::new();
     for entry in explore::all_known()?.into_iter().filter(|entry| entry.is_about(scenario)) {
-        let start = text::parse(&entry.text).map_err(|error| error.to_string())?;
+        let start = text::parse(&entry.text).map_err(|error| error.said())?;
         let form = SearchForm::from_request(&entry.request, &explore::options(&start))?;
         let mut lines: Vec<&str> = entry.text.lines().skip(1).collect();
         let off = format!("without {}", values(&lines, "without").join(" "));

@@ -8,7 +8,7 @@ id: string,
 /**
  * Empty for a new cell.
  */
-old: Phrase, new: Phrase,
+old: string, new: string,
 };
 
 export type CitedRule = { id: string,
@@ -16,24 +16,6 @@ export type CitedRule = { id: string,
  * True if the rule is off, and would have decided something.
  */
 isMissed: boolean,
-};
-
-/**
- * A sentence or word, or something that is written the same in every language.
- */
-export type Phrase = string | {
-/**
- * The English sentence with numbered holes.
- */
-template: string,
-/**
- * The values in the holes, by their numbers.
- */
-values: Array<Phrase>,
-/**
- * The key of the translation, if a count of one made `template` singular.
- */
-plural?: string,
 };
 
 export type Slide = {
@@ -54,11 +36,11 @@ export type StepSentence = {
 /**
  * The number of actions up to the end of the step.
  */
-index: number, text: Phrase,
+index: number, text: string,
 /**
  * The main change, which is a part of `text`.
  */
-marked: Phrase | null,
+marked: string | null,
 /**
  * The rules that decided something, after the missed ones.
  */
@@ -74,5 +56,5 @@ isSignificant: boolean,
 /**
  * The reason why an invariant became false in this step.
  */
-violation: Phrase | null,
+violation: string | null,
 };

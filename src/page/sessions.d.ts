@@ -33,7 +33,7 @@ export type LevelChip = {
 /**
  * The database.
  */
-family: string, name: Text, label: Text, details: Text, mood: Mood, isChosen: boolean,
+family: string, name: string, label: string, details: string, mood: Mood, isChosen: boolean,
 /**
  * A value for the setup field `steps`; absent if the level cannot run the script.
  */
@@ -65,7 +65,7 @@ isInsert: boolean, isExclusive: boolean,
 /**
  * True for a predicate lock, which blocks nobody.
  */
-isPredicate: boolean, isWaiting: boolean, description: Text,
+isPredicate: boolean, isWaiting: boolean, description: string,
 };
 
 export type Mood = "neutral" | "good" | "warning" | "bad";
@@ -73,7 +73,7 @@ export type Mood = "neutral" | "good" | "warning" | "bad";
 /**
  * A fact, with a button that opens another run.
  */
-export type Offer = { text: Text, mood: Mood, button: Text,
+export type Offer = { text: string, mood: Mood, button: string,
 /**
  * A value for the setup field `steps`; absent if there is no run to offer.
  */
@@ -99,7 +99,7 @@ isDeadlock: boolean, tables: Array<TableRows>,
 /**
  * After the last step, the comparison with the serial orders.
  */
-verdict: Text | null,
+verdict: string | null,
 /**
  * False if `verdict` says that no serial order gives the result.
  */
@@ -122,11 +122,11 @@ line: number,
 /**
  * The index or scan that the model assumes; empty for a statement that searches no rows.
  */
-scan: Text,
+scan: string,
 /**
  * Absent until the statement is sent.
  */
-result: Text | null, mood: Mood,
+result: string | null, mood: Mood,
 /**
  * True for a connection's first statement that is not sent yet.
  */
@@ -144,12 +144,7 @@ name: string, rows: Array<string>, count: number,
 };
 
 /**
- * A text that the page translates.
- */
-export type Text = string;
-
-/**
  * An edge of the waits-for graph.
  */
-export type Wait = { from: number, to: number, label: Text,
+export type Wait = { from: number, to: number, label: string,
 };

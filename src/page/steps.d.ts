@@ -7,24 +7,6 @@ export type ListedNote = { index: number, remarks: Array<Remark>,
 isOrphan: boolean,
 };
 
-/**
- * A sentence or word, or something that is written the same in every language.
- */
-export type Phrase = string | {
-/**
- * The English sentence with numbered holes.
- */
-template: string,
-/**
- * The values in the holes, by their numbers.
- */
-values: Array<Phrase>,
-/**
- * The key of the translation, if a count of one made `template` singular.
- */
-plural?: string,
-};
-
 export type Remark = {
 /**
  * Empty for the headline; `ask`; `answer`; or the target of a callout, such as `n2` or `n2[3]`.
@@ -72,7 +54,7 @@ export type StepRow = { index: number,
 /**
  * Null for the start of the run.
  */
-text: Phrase | null, isRoutine: boolean, isViolation: boolean,
+text: string | null, isRoutine: boolean, isViolation: boolean,
 /**
  * Null before the place of the last edit.
  */
@@ -87,5 +69,5 @@ struck: Array<StruckStep>, unlisted: number,
 unmet: Array<[string, string]>,
 };
 
-export type StruckStep = { text: Phrase, reason: SessionError,
+export type StruckStep = { text: string, reason: SessionError,
 };

@@ -349,7 +349,7 @@ kind: string,
 /**
  * A sentence.
  */
-text: string,
+text: Phrase,
 /**
  * True if something declared was not checked, so that finding nothing is no pass.
  */
@@ -484,7 +484,15 @@ last: LastFrame | null,
 /**
  * A field with another value, which is empty where the field does not exist.
  */
-export type CodeChange = { name: string, old: string, new: string,
+export type CodeChange = {
+/**
+ * As the page asks for the step that changed it.
+ */
+name: string,
+/**
+ * The name as it is shown.
+ */
+label: string, old: string, new: string,
 };
 
 /**
@@ -502,6 +510,20 @@ export type CodeEffect = { kind: "send" | "broadcast" | "reply" | "redirect"
  * The receiver, the timer's duration, or the options.
  */
 detail: string | null,
+};
+
+/**
+ * A field of the node after the step.
+ */
+export type CodeField = {
+/**
+ * As the page asks for the step that changed it.
+ */
+name: string,
+/**
+ * The name as it is shown.
+ */
+label: string, value: string,
 };
 
 /**
@@ -568,7 +590,7 @@ traces: Array<CodeTrace>, focus: CodeFocus | null,
 /**
  * The node that acted.
  */
-node: number | null, rules: Array<CodeRule>, changes: Array<CodeChange>, fields: Array<Field>, effects: Array<CodeEffect>,
+node: number | null, rules: Array<CodeRule>, changes: Array<CodeChange>, fields: Array<CodeField>, effects: Array<CodeEffect>,
 };
 
 /**
@@ -744,7 +766,7 @@ property: string | null,
 /**
  * Why it is false, or what goal was reached; nothing where nothing was found.
  */
-why: string | null,
+why: Phrase | null,
 };
 
 /**
@@ -829,7 +851,7 @@ separator: string,
 /**
  * Sentences on the runs and files that are left out.
  */
-omitted: Array<string>,
+omitted: Array<Phrase>,
 };
 
 /**
@@ -1161,10 +1183,6 @@ missed: Array<string>,
  * Why an operator's command was refused.
  */
 refused: string | null,
-/**
- * The reason with its template, for other languages.
- */
-said: Phrase | null,
 /**
  * The messages sent.
  */
@@ -1576,22 +1594,9 @@ gaveUpIndex: number | null,
 export type Pace = "by-time" | "by-hand" | "at-random";
 
 /**
- * A sentence or word, or something that is written the same in every language.
+ * A phrase with its parts, which the page translates where it shows it.
  */
-export type Phrase = string | {
-/**
- * The English sentence with numbered holes.
- */
-template: string,
-/**
- * The values in the holes, by their numbers.
- */
-values: Array<Phrase>,
-/**
- * The key of the translation, if a count of one made `template` singular.
- */
-plural?: string,
-};
+export type Phrase = string | { english: string };
 
 /**
  * A rule that would have kept a promise.
@@ -1959,11 +1964,11 @@ properties: Array<PropertyReport>,
 /**
  * The model that was searched, in sentences.
  */
-assumptions: Array<string>,
+assumptions: Array<Phrase>,
 /**
  * What lay outside it, in sentences.
  */
-notTried: Array<string>,
+notTried: Array<Phrase>,
 /**
  * The kinds of event in the budget, each with its number.
  */
@@ -1975,7 +1980,7 @@ absentKinds: Array<string>,
 /**
  * The sentences above that restate those two, for a reader who shows them in another way.
  */
-budgetSentences: Array<string>,
+budgetSentences: Array<Phrase>,
 /**
  * The handlers of source code, by line.
  */
@@ -2241,7 +2246,7 @@ link: string,
 /**
  * Its actions, each as a line of the scenario.
  */
-lines: Array<string>,
+lines: Array<Phrase>,
 };
 
 /**
@@ -2288,7 +2293,7 @@ column: number,
 /**
  * The problem and its remedy.
  */
-message: string,
+message: Phrase,
 };
 
 /**
@@ -2367,9 +2372,13 @@ atMs: number,
  */
 why: string,
 /**
- * The reason with its template, for other languages.
+ * If `why` ends with the values of variables: its beginning, and those values as the source writes them.
  */
-said: Phrase,
+state: [string, string] | null,
+/**
+ * The source code's own account of the violation, after the blamed nodes unless it begins with one.
+ */
+account: Array<string>,
 };
 
 /**
@@ -2401,7 +2410,7 @@ from: number,
 /**
  * What is different, in a sentence or two.
  */
-summary: string,
+summary: Phrase,
 /**
  * The whole run as a scenario.
  */
@@ -2427,7 +2436,7 @@ after: number,
 /**
  * What happens in it.
  */
-text: string,
+text: Phrase,
 };
 
 /**
@@ -2445,7 +2454,7 @@ rule: string,
 /**
  * Its statement.
  */
-text: string,
+text: Phrase,
 };
 
 /**
@@ -2490,19 +2499,19 @@ length: number,
 /**
  * Why the property is false there.
  */
-reason: string,
+reason: Phrase,
 /**
  * The result in a sentence or two.
  */
-summary: string,
+summary: Phrase,
 /**
  * The size of the sample: "400 random futures a step".
  */
-sample: string,
+sample: Phrase,
 /**
  * What may happen in a future, and how long it is.
  */
-faultModel: string,
+faultModel: Phrase,
 /**
  * The steps that were sampled, in order: all of a short run, some of a long one.
  */
@@ -2530,7 +2539,7 @@ distances: Array<WhyDistance>,
 /**
  * What may happen in the search for those.
  */
-searchModel: string,
+searchModel: Phrase,
 /**
  * The rules that were off, each at the step where it would have decided.
  */

@@ -34,6 +34,7 @@ use std::sync::Once;
 
 use js_sys::{Array, Int32Array, Reflect};
 use serde::Serialize;
+use stdx::{Phrase, Say, serialise_with_parts};
 use wasm_bindgen::prelude::*;
 
 use crate::lazy_modules::{self, Missing};
@@ -54,10 +55,10 @@ const TYPES_OF_HISTORIES: &str = consistency::TYPES;
 #[wasm_bindgen(typescript_custom_section)]
 const CONCLUSION: &str = r#"export type Conclusion = {
   verdict: "holds" | "violated" | "inconclusive";
-  summary: string;
+  summary: Phrase;
   checked: number;
-  reasons: { kind: string; text: string }[];
-  omitted?: { kind: string; text: string }[];
+  reasons: { kind: string; text: Phrase }[];
+  omitted?: { kind: string; text: Phrase }[];
 };"#;
 
 /// The key of the last panic's message in a place outside the module's memory, which is lost.
@@ -68,7 +69,6 @@ const PANIC_KEY: &str = "consensusPlaygroundPanic";
 pub fn start() {
     static HOOK: Once = Once::new();
     HOOK.call_once(|| {
-        stdx::wording::record();
         std::panic::set_hook(Box::new(|info| {
             console_error_panic_hook::hook(info);
             let message = JsValue::from_str(&info.to_string());
@@ -119,7 +119,7 @@ pub fn part_missing(part: u32) {
     let error = SessionError {
         kind: "part",
         code: parts::IDS.get(part as usize).copied().unwrap_or_default().to_owned(),
-        message: "this part of the core has not been fetched".to_owned(),
+        message: "this part of the core has not been fetched".into(),
         line: None,
         column: None,
     };
@@ -133,7 +133,7 @@ pub fn part_missing(part: u32) {
 #[wasm_bindgen(js_name = transcriptOf)]
 pub fn transcript_of(text: &str) -> Result<String, JsValue> {
     let scenario = crate::scenario::text::parse(text)
-        .map_err(|error| thrown(SessionError::text(error.to_string())))?;
+        .map_err(|error| thrown(SessionError::text(error.said())))?;
     judging::require_checker(&scenario)?;
     let report = crate::scenario::transcript::report(&scenario);
     Ok(report.lines.join("\n") + "\n")
@@ -146,7 +146,7 @@ pub fn transcript_of(text: &str) -> Result<String, JsValue> {
 #[wasm_bindgen(js_name = benchmarkActions)]
 pub fn benchmark_actions(text: &str, count: u32) -> Result<String, JsValue> {
     let scenario = crate::scenario::text::parse(text)
-        .map_err(|error| thrown(SessionError::text(error.to_string())))?;
+        .map_err(|error| thrown(SessionError::text(error.said())))?;
     let fingerprint = crate::scenario::transcript::play(&scenario, count)
         .map_err(|error| thrown(SessionError::text(error)))?;
     Ok(format!("{fingerprint:016x}"))
@@ -155,6 +155,10 @@ pub fn benchmark_actions(text: &str, count: u32) -> Result<String, JsValue> {
 fn plain<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, JsValue> {
     let serializer = serde_wasm_bindgen::Serializer::json_compatible();
     value.serialize(&serializer).map_err(JsValue::from)
+}
+
+fn optional(text: Option<&Phrase>) -> Result<JsValue, JsValue> {
+    text.map_or(Ok(JsValue::UNDEFINED), plain)
 }
 
 fn thrown(mut error: SessionError) -> JsValue {
@@ -182,7 +186,14 @@ fn thrown(mut error: SessionError) -> JsValue {
     if let Some(reference) = lazy_modules::take_missing_file() {
         (error.kind, error.code) = ("module", reference);
     }
-    plain(&error).unwrap_or_else(|_| JsValue::from_str(&error.message))
+    // The message is always English, for logs; the page translates `phrase`.
+    let was_with_parts = serialise_with_parts(false);
+    let value = plain(&error).unwrap_or_else(|_| JsValue::from_str(error.message.as_str()));
+    serialise_with_parts(true);
+    // A message without its phrase is shown in English.
+    let _ = plain(&error.message).and_then(|it| Reflect::set(&value, &"phrase".into(), &it));
+    serialise_with_parts(was_with_parts);
+    value
 }
 
 /// Reads an action from the object that the page sends; what is missing or of another type is left
@@ -322,7 +333,7 @@ impl Playground {
     #[wasm_bindgen(unchecked_return_type = "string | undefined")]
     pub fn divergence(&mut self) -> Result<JsValue, JsValue> {
         self.session.compare_with_link();
-        self.session.divergence().map_or(Ok(JsValue::UNDEFINED), texts::one)
+        optional(self.session.divergence())
     }
 
     /// The present moment.
@@ -512,7 +523,7 @@ impl Playground {
     /// The bounds that were reached, in words.
     #[wasm_bindgen(unchecked_return_type = "string[]")]
     pub fn bounds(&self) -> Result<JsValue, JsValue> {
-        texts::each(&self.session.bounds())
+        plain(&self.session.bounds())
     }
 
     /// What the invariants of this run leave unchecked.
@@ -522,8 +533,9 @@ impl Playground {
     }
 
     /// Why it would be wrong to say of this run without a violation that its invariants hold, if it would.
-    pub fn doubt(&self) -> Option<String> {
-        self.session.timeline().world().config().single_run_doubt()
+    #[wasm_bindgen(unchecked_return_type = "string | undefined")]
+    pub fn doubt(&self) -> Result<JsValue, JsValue> {
+        optional(self.session.timeline().world().config().single_run_doubt().as_ref())
     }
 
     /// The verdict on the invariants, up to the present step.
@@ -562,12 +574,12 @@ impl Playground {
     /// The action that leads from a moment to the next, in one line.
     #[wasm_bindgen(unchecked_return_type = "string")]
     pub fn describe(&self, branch: u32, index: f64) -> Result<JsValue, JsValue> {
-        texts::one(&self.session.describe(branch, count(index)))
+        plain(&self.session.describe(branch, count(index)))
     }
 
     /// Actions of the present branch, a line each.
     #[wasm_bindgen(unchecked_return_type = "string[]")]
     pub fn transcript(&self, from: f64, to: f64) -> Result<JsValue, JsValue> {
-        texts::each(&self.session.transcript(count(from), count(to)))
+        plain(&self.session.transcript(count(from), count(to)))
     }
 }

@@ -27,6 +27,11 @@ export type Lane = { name: string, role: string | null, isNode: boolean, stops: 
 };
 
 /**
+ * A phrase with its parts, which the page translates where it shows it.
+ */
+export type Phrase = string | { english: string };
+
+/**
  * A rule with which a replay of the run avoids the violation.
  */
 export type Remedy = {
@@ -110,9 +115,9 @@ turningStep: number | null, remedy: Remedy | null,
  */
 reason: string, title: string, sample: string, rarity: string | null, axisName: string, axisLength: number, steps: number,
 /**
- * The steps that can be selected, each with its position and its description in English.
+ * The steps that can be selected, each with its position and its description, which the page translates.
  */
-columns: Array<[number, number, string]>,
+columns: Array<[number, number, Phrase]>,
 /**
  * The numbered steps, the most important first, each with its position and whether it is decisive.
  */

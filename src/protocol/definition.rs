@@ -4,13 +4,13 @@ use std::fmt;
 use std::sync::Arc;
 
 use serde::Serialize;
+use stdx::{Phrase, Say, phrase};
 
 use crate::model::operation::Text;
-use crate::protocol::Opaque;
-use crate::protocol::Sheet;
 use crate::protocol::machine::Machine;
 use crate::protocol::node_module::NodeModule;
 use crate::protocol::source_code::{Debugger, SourceCode};
+use crate::protocol::{Opaque, Sheet};
 #[cfg(not(target_arch = "wasm32"))]
 use crate::protocol::{Protocol, machine::Typed};
 use consistency::Model;
@@ -193,11 +193,13 @@ pub struct Fault {
     /// The column, from one, in characters.
     pub column: u32,
     /// The fault and its remedy.
-    pub message: String,
+    pub message: Phrase,
 }
 
-impl fmt::Display for Fault {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {}, column {}: {}", self.line, self.column, self.message)
+impl Say for Fault {
+    fn said(&self) -> Phrase {
+        phrase!("line {0}, column {1}: {2}", self.line, self.column, self.message)
     }
 }
+
+stdx::printed_as_said!(Fault);

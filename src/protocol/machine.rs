@@ -48,7 +48,7 @@ pub(crate) enum Input<'a> {
 /// A protocol without its types. Each method is that of [`Protocol`] of the same name.
 pub(crate) trait Machine: Renamer {
     /// The reason why a configuration cannot run, if it cannot.
-    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<String>;
+    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<Phrase>;
     /// How much of a fault it claims to tolerate.
     fn tolerance(&self, fault: FaultKind, node: NodeId, cluster: ClusterState<'_>) -> Tolerance;
     /// The consistency that clients are promised.
@@ -63,7 +63,7 @@ pub(crate) trait Machine: Renamer {
     ///
     /// # Errors
     /// Says what was expected.
-    fn parse_disk(&self, empty: &dyn Any, words: &[&str], nodes: u16) -> Result<Opaque, String>;
+    fn parse_disk(&self, empty: &dyn Any, words: &[&str], nodes: u16) -> Result<Opaque, Phrase>;
     /// The operations from before a run that begins with this disk.
     fn remembers(&self, disk: &dyn Any, owner: &Owner<'_>) -> Option<Vec<Remembered>>;
     /// The disk of a node that never ran.
@@ -116,18 +116,14 @@ pub(crate) trait Machine: Renamer {
     /// True if history variables are the very same, as far as that is seen at a glance.
     fn are_same(&self, one: &Opaque, other: &Opaque) -> bool;
     /// The liveness condition that is not true yet, but must be after all repairs.
-    fn awaited(&self, cluster: ClusterState<'_>) -> Option<String>;
+    fn awaited(&self, cluster: ClusterState<'_>) -> Option<Phrase>;
     /// True if the owner of a disk is a liar.
     fn is_liar(&self, disk: &dyn Any) -> bool;
     /// The messages that a liar can make now, in words.
-    fn lies(&self, cluster: ClusterState<'_>, liar: NodeId) -> Result<Vec<Text>, &'static str>;
+    fn lies(&self, cluster: ClusterState<'_>, liar: NodeId) -> Result<Vec<Text>, Phrase>;
     /// The message for such words.
-    fn forge(
-        &self,
-        cluster: ClusterState<'_>,
-        liar: NodeId,
-        claim: &str,
-    ) -> Result<Opaque, &'static str>;
+    fn forge(&self, cluster: ClusterState<'_>, liar: NodeId, claim: &str)
+    -> Result<Opaque, Phrase>;
     /// Measurements over the cluster.
     fn meters(&self, cluster: ClusterState<'_>) -> Vec<Meter>;
     /// The view of a node.
@@ -211,7 +207,7 @@ fn changed<T: Any + Clone + Send + Sync>(value: &mut Opaque) -> &mut T {
 }
 
 impl<P: Protocol> Machine for Typed<P> {
-    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<String> {
+    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<Phrase> {
         P::default().refuses(nodes, settings)
     }
 
@@ -239,7 +235,7 @@ impl<P: Protocol> Machine for Typed<P> {
         P::default().define(source)
     }
 
-    fn parse_disk(&self, empty: &dyn Any, words: &[&str], nodes: u16) -> Result<Opaque, String> {
+    fn parse_disk(&self, empty: &dyn Any, words: &[&str], nodes: u16) -> Result<Opaque, Phrase> {
         let disk = P::default().parse_disk_of(seen(empty), words, nodes);
         disk.map(|disk| Arc::new(disk) as Opaque)
     }
@@ -354,7 +350,7 @@ impl<P: Protocol> Machine for Typed<P> {
         P::default().are_same(seen(&**one), seen(&**other))
     }
 
-    fn awaited(&self, cluster: ClusterState<'_>) -> Option<String> {
+    fn awaited(&self, cluster: ClusterState<'_>) -> Option<Phrase> {
         P::default().awaited(&Cluster::new(cluster))
     }
 
@@ -362,7 +358,7 @@ impl<P: Protocol> Machine for Typed<P> {
         P::default().is_liar(seen(disk))
     }
 
-    fn lies(&self, cluster: ClusterState<'_>, liar: NodeId) -> Result<Vec<Text>, &'static str> {
+    fn lies(&self, cluster: ClusterState<'_>, liar: NodeId) -> Result<Vec<Text>, Phrase> {
         P::default().lies(&Cluster::new(cluster), liar)
     }
 
@@ -371,7 +367,7 @@ impl<P: Protocol> Machine for Typed<P> {
         cluster: ClusterState<'_>,
         liar: NodeId,
         claim: &str,
-    ) -> Result<Opaque, &'static str> {
+    ) -> Result<Opaque, Phrase> {
         Ok(Arc::new(P::default().forge(&Cluster::new(cluster), liar, claim)?))
     }
 

@@ -150,7 +150,7 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     /// # Errors
     /// The reason why they cannot be listed.
     #[doc(hidden)] // For `protocol written` alone.
-    fn lies(&self, _cluster: &Cluster<'_, Self>, _liar: NodeId) -> Result<Vec<Text>, &'static str> {
+    fn lies(&self, _cluster: &Cluster<'_, Self>, _liar: NodeId) -> Result<Vec<Text>, Phrase> {
         Ok(Vec::new())
     }
 
@@ -164,8 +164,8 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
         _cluster: &Cluster<'_, Self>,
         _liar: NodeId,
         _claim: &str,
-    ) -> Result<Self::Message, &'static str> {
-        Err("no forged messages")
+    ) -> Result<Self::Message, Phrase> {
+        Err("no forged messages".into())
     }
 
     /// The disk as the running node believes it to be.
@@ -340,7 +340,7 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
 
     /// Why a cluster of that many nodes with these settings cannot run, if it cannot: a quorum
     /// larger than the cluster, say. It is asked before any node starts.
-    fn refuses(&self, _nodes: u16, _settings: &[u32]) -> Option<String> {
+    fn refuses(&self, _nodes: u16, _settings: &[u32]) -> Option<Phrase> {
         None
     }
 
@@ -351,7 +351,7 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     }
 
     /// The liveness condition that is not true yet, but must be after all repairs, in words.
-    fn awaited(&self, _cluster: &Cluster<'_, Self>) -> Option<String> {
+    fn awaited(&self, _cluster: &Cluster<'_, Self>) -> Option<Phrase> {
         None
     }
 
@@ -371,7 +371,7 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     ///
     /// # Errors
     /// Says what was expected.
-    fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Self::Disk, String>;
+    fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Self::Disk, Phrase>;
 
     /// The same, where the disk of a node that never ran has more to tell than its type.
     ///
@@ -382,7 +382,7 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
         _empty: &Self::Disk,
         words: &[&str],
         nodes: u16,
-    ) -> Result<Self::Disk, String> {
+    ) -> Result<Self::Disk, Phrase> {
         self.parse_disk(words, nodes)
     }
 

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Definition, Opaque};
 use crate::model::caveat::Caveat;
-use stdx::{Phrase, worded};
+use stdx::{Phrase, phrase};
 
 pub(crate) trait NodeModule: Send + Sync {
     /// True if Raft's invariants are checked on it.
@@ -25,7 +25,7 @@ pub(crate) struct DigestCheck {
     pub has_digest: bool,
     /// The steps that the check has taken from states that the search had merged with others.
     pub compared: u64,
-    pub mismatch: Option<String>,
+    pub mismatch: Option<Phrase>,
 }
 
 impl DigestCheck {
@@ -39,7 +39,7 @@ impl DigestCheck {
     pub fn caveat(&self) -> Caveat {
         let text = match (&self.mismatch, self.has_digest) {
             (Some(mismatch), _) => mismatch.clone(),
-            (None, true) => worded!(
+            (None, true) => phrase!(
                 "Node states were compared by the module's digest. A sample of {0|step|steps} \
                  from merged states \
                  showed no difference.",
@@ -47,7 +47,7 @@ impl DigestCheck {
             ),
             (None, false) => "No step gave a digest, so node states were compared by their \
                               inputs since the boot."
-                .to_owned(),
+                .into(),
         };
         Caveat { kind: "digest", text, inconclusive: self.mismatch.is_some() }
     }

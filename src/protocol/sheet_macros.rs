@@ -7,7 +7,7 @@ use serde::Serialize;
 use crate::model::ids::{RuleId, RuleSet, TimerId};
 use crate::model::operation::OperationKind;
 use crate::model::text;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// Declares rules: a constant for each, and `RULES`, in the order of their numbers.
 macro_rules! rules {
@@ -189,17 +189,17 @@ impl Setting {
     ///
     /// # Errors
     /// Says which values are allowed.
-    pub fn parse(&self, word: &str) -> Result<u32, String> {
+    pub fn parse(&self, word: &str) -> Result<u32, Phrase> {
         match self.range {
             SettingRange::Number(low, high) => match word.parse::<u32>() {
                 Ok(value) if (low..=high).contains(&value) => Ok(value),
-                _ => Err(worded!("a number from {0} to {1}", low, high)),
+                _ => Err(phrase!("a number from {0} to {1}", low, high)),
             },
             SettingRange::Choice(words) => words
                 .iter()
                 .position(|candidate| *candidate == word)
                 .map(|place| place as u32)
-                .ok_or_else(|| worded!("one of {0}", words.join(", "))),
+                .ok_or_else(|| phrase!("one of {0}", words.join(", "))),
         }
     }
 

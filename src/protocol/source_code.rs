@@ -5,6 +5,7 @@ use std::any::Any;
 use std::sync::Arc;
 
 use language::{Environment, Event, Graph, Handler, Program, Step, Surroundings};
+use stdx::Phrase;
 
 use super::cluster::ClusterState;
 use super::{Context, Opaque, Protocol};
@@ -126,7 +127,7 @@ pub(crate) trait SourceCode: Send + Sync {
     /// See [`Program::present_name`].
     fn present_name<'a>(&'a self, name: &'a str) -> &'a str;
     /// See [`Program::refusal`].
-    fn refusal(&self, nodes: u16, settings: &[u32]) -> Option<String>;
+    fn refusal(&self, nodes: u16, settings: &[u32]) -> Option<Phrase>;
 
     /// See [`Program::design_for`]. A direct call would put the interpreter into the page's first load.
     fn design(&self, nodes: u16, settings: &[u32]) -> &language::Design;
@@ -149,17 +150,17 @@ pub(crate) trait SourceCode: Send + Sync {
         fault: FaultKind,
         node: NodeId,
         cluster: ClusterState<'_>,
-    ) -> Result<Tolerance, String>;
+    ) -> Result<Tolerance, Phrase>;
     /// The schedule of transactions, if the source shows one.
     fn schedule(&self, cluster: ClusterState<'_>) -> Option<Result<Schedule, &'static str>>;
     /// The error of the function that `show(sentence = …)` names, at a step.
     fn sentence_failure(&self, step: &super::wording::NodeStep<'_>) -> Option<super::Fault>;
     /// The label that `show(request = …)` gives to a client's operation.
-    fn request_label(&self, operation: &Operation) -> Option<String>;
+    fn request_label(&self, operation: &Operation) -> Option<Phrase>;
     /// Whether a property is true, or why its function failed.
-    fn is_true(&self, property: &Handler, cluster: ClusterState<'_>) -> Result<bool, String>;
+    fn is_true(&self, property: &Handler, cluster: ClusterState<'_>) -> Result<bool, Phrase>;
     /// Why a property is false, with the nodes to blame.
-    fn reason(&self, property: &Handler, cluster: ClusterState<'_>) -> Option<String>;
+    fn reason(&self, property: &Handler, cluster: ClusterState<'_>) -> Option<Phrase>;
     /// Gives `visit` what a property sees.
     #[cfg(any(test, target_arch = "wasm32"))]
     fn with_inputs(

@@ -192,6 +192,6 @@ fn join(members: &[Phrase]) -> Phrase {
 }
 
 /// A client's text in quotation marks, which also keep it from being translated.
-pub(crate) fn quoted(text: impl std::fmt::Display) -> Phrase {
-    Phrase::Plain(format!("“{text}”"))
+pub(crate) fn quoted(text: impl Say) -> Phrase {
+    format!("“{}”", text.said()).into()
 }

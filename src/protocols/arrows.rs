@@ -9,6 +9,7 @@ use crate::model::request::Request;
 use crate::model::staleness::staleness_of;
 use crate::protocol::Protocol;
 use crate::protocol::observation::Observation;
+use stdx::{Phrase, Say};
 
 /// For how many steps a delivered message leaves a trace.
 const DELIVERED_STEPS: usize = 12;
@@ -20,7 +21,7 @@ const COMPARED_STEPS: usize = 48;
 const TRACES_MAX: usize = 6;
 
 /// The trace of a message between nodes.
-pub fn trace(from: NodeId, to: NodeId, message_kind: u8, text: &str, kind: TraceKind) -> Trace {
+pub fn trace(from: NodeId, to: NodeId, message_kind: u8, text: impl Say, kind: TraceKind) -> Trace {
     let trace = Trace::new(Endpoint::Node(from), Endpoint::Node(to), text, kind);
     Trace { message_kind: Some(message_kind), ..trace }
 }
@@ -75,7 +76,7 @@ pub fn with_chosen<P: Protocol>(
 pub fn with_labelled<P: Protocol>(
     mut figure: Picture,
     seen: &Observation<'_, P>,
-    mut label: impl FnMut((NodeId, NodeId), &P::Message, bool) -> Option<String>,
+    mut label: impl FnMut((NodeId, NodeId), &P::Message, bool) -> Option<Phrase>,
 ) -> Picture {
     let protocol = P::default();
     let mut gone = Vec::new();
@@ -156,7 +157,7 @@ fn add_stale(figure: &mut Picture, history: &History) {
         {
             let warning = &mut figure.client(read.client.0).warning;
             if warning.is_empty() {
-                warning.push_str("stale");
+                *warning = "stale".into();
             }
         }
     }

@@ -6,7 +6,7 @@ use crate::model::history::History;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::{Operation, Text};
 use crate::model::picture::{CellState, Group, Part, Row, StoredValue, Tally, Tile};
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// The most characters of a row.
 const ROW_CHARS_MAX: usize = 22;
@@ -33,9 +33,10 @@ pub fn shown_keys<'a>(
 pub fn copy(value: &StoredValue, is_stale: bool) -> Row {
     let mut row = value.row(CellState::Settled);
     if is_stale {
-        (row.note, row.state) = ("older".to_owned(), CellState::Bad);
-    } else if row.text.chars().count() + row.note.chars().count() > ROW_CHARS_MAX {
-        row.note.clear();
+        (row.note, row.state) = ("older".into(), CellState::Bad);
+    } else if row.text.as_str().chars().count() + row.note.as_str().chars().count() > ROW_CHARS_MAX
+    {
+        row.note = Phrase::default();
     }
     row
 }
@@ -43,7 +44,7 @@ pub fn copy(value: &StoredValue, is_stale: bool) -> Row {
 /// The row of a key that a node does not have. The node is behind if another node has a value.
 pub fn no_copy(key: &str, is_elsewhere: bool) -> Row {
     row(
-        &worded!("{0}: no value", key),
+        &phrase!("{0}: no value", key),
         if is_elsewhere { "behind" } else { "" },
         0,
         CellState::Missing,
@@ -128,7 +129,7 @@ pub fn compared<'a>(rounds: &[Round<'a>]) -> [Option<Round<'a>>; 2] {
 }
 
 /// The tile of a replica with these rows, and with the round that it coordinates.
-pub fn replica(id: NodeId, role: &str, table: Part, rounds: &[Round<'_>]) -> Tile {
+pub fn replica(id: NodeId, role: impl Say, table: Part, rounds: &[Round<'_>]) -> Tile {
     let shown = compared(rounds);
     let is_shown = |round: &&Round<'_>| {
         let is_same = |other: &Round<'_>| (other.coordinator, other.number) == (id, round.number);
@@ -153,34 +154,34 @@ pub fn quorums(rounds: &[Round<'_>], replicas: u32) -> [Option<Group>; 2] {
     compared(rounds).map(|round| {
         let round = round.filter(|round| !round.answered_by.is_empty())?;
         let (name, letter) = if round.reads { ("read quorum", 'R') } else { ("write quorum", 'W') };
-        let note = worded!("{0} = {1} of N = {2}", letter, round.needed, replicas);
+        let note = phrase!("{0} = {1} of N = {2}", letter, round.needed, replicas);
         let mut group = parts::quorum(name, round.answered_by, round.needed, &note);
         if !round.is_open && group.is_open {
-            (group.is_bad, group.note) = (true, "less than a quorum".to_owned());
+            (group.is_bad, group.note) = (true, "less than a quorum".into());
         } else if group.is_open {
-            group.note = worded!("needs {0} more", round.needed - round.answered_by.len());
+            group.note = phrase!("needs {0} more", round.needed - round.answered_by.len());
         }
         Some(Group { colour: round.colour(), ..group })
     })
 }
 
 /// How far the first round has come, or else where the quorums meet.
-pub fn summary(rounds: &[Round<'_>]) -> String {
+pub fn summary(rounds: &[Round<'_>]) -> Phrase {
     let [write, read] = compared(rounds);
     match (rounds.first(), write.zip(read)) {
-        (None, _) => "No operation is under way.".to_owned(),
-        (Some(round), _) if round.is_open => worded!(
+        (None, _) => "No operation is under way.".into(),
+        (Some(round), _) if round.is_open => phrase!(
             "{0} has {1} of the {2|answer|answers} that it needs.",
             round.coordinator,
             round.answered_by.len(),
             round.needed
         ),
         (_, Some((write, read))) => match write.answered_by.intersection(read.answered_by) {
-            both if both.is_empty() => "The read quorum misses the write quorum.".to_owned(),
-            both => worded!("The read quorum meets the write quorum in {0}.", both),
+            both if both.is_empty() => "The read quorum misses the write quorum.".into(),
+            both => phrase!("The read quorum meets the write quorum in {0}.", both),
         },
         (Some(round), None) => {
-            worded!(
+            phrase!(
                 "In the last operation, {0} had answers from {1}.",
                 round.coordinator,
                 round.answered_by

@@ -32,6 +32,7 @@ use crate::protocol::machine::{Machine, Typed};
 use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Definition, Fault, Protocol, Sheet, Source};
 use crate::world::{Config, SetupError, World};
+use stdx::{Phrase, Say};
 
 /// A protocol by name.
 #[derive(Clone, Copy)]
@@ -116,9 +117,9 @@ impl Entry {
     }
 
     /// The reason why a configuration cannot run, if it cannot.
-    pub fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<String> {
+    pub fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<Phrase> {
         if let Err(missing) = self.ready() {
-            return Some(missing.to_string());
+            return Some(missing.said());
         }
         self.machine.refuses(nodes, settings)
     }

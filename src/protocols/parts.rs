@@ -5,6 +5,7 @@ use crate::model::picture::{
     Arrangement, CellState, Chip, Entry, Group, KindStyle, Part, Picture, Row, Step, StepState,
     Table, TableStyle, Tally, Tile, Track, shorter,
 };
+use stdx::Say;
 
 /// The most cells of a log.
 pub const LOG_CELLS_MAX: u64 = 24;
@@ -23,20 +24,20 @@ pub fn tiers(names: &[&str], routes: &[[u16; 2]]) -> Picture {
     };
     Picture {
         arrangement: Arrangement::Tiers,
-        tiers: names.iter().map(|name| (*name).to_owned()).collect(),
+        tiers: names.iter().map(Say::said).collect(),
         kinds: routes.iter().map(style).collect(),
         ..Picture::default()
     }
 }
 
 /// A tile without a chip.
-pub fn tile(node: NodeId, tier: u16, status: &str, parts: Vec<Part>) -> Tile {
-    Tile { tier, activity: Some(status.to_owned()), chip: Chip::None, ..Tile::of(node, parts) }
+pub fn tile(node: NodeId, tier: u16, status: impl Say, parts: Vec<Part>) -> Tile {
+    Tile { tier, activity: Some(status.said()), chip: Chip::None, ..Tile::of(node, parts) }
 }
 
 /// A row of a table.
-pub fn row(text: &str, note: &str, colour: u64, state: CellState) -> Row {
-    Row { text: text.to_owned(), note: note.to_owned(), colour, state, ..Row::default() }
+pub fn row(text: impl Say, note: impl Say, colour: u64, state: CellState) -> Row {
+    Row { text: text.said(), note: note.said(), colour, state, ..Row::default() }
 }
 
 /// A table with space for so many rows.
@@ -61,12 +62,12 @@ pub fn no_tally() -> Part {
 }
 
 /// A step of a track.
-pub fn step(text: &str, note: &str, state: StepState) -> Step {
-    Step { text: text.to_owned(), note: note.to_owned(), state, ..Step::default() }
+pub fn step(text: impl Say, note: impl Say, state: StepState) -> Step {
+    Step { text: text.said(), note: note.said(), state, ..Step::default() }
 }
 
 /// A track of steps without notes.
-pub fn track(steps: &[(&str, StepState)]) -> Part {
+pub fn track(steps: &[(impl Say, StepState)]) -> Part {
     track_of(steps.iter().map(|(text, state)| step(text, "", *state)).collect())
 }
 
@@ -76,8 +77,8 @@ pub fn track_of(steps: Vec<Step>) -> Part {
 }
 
 /// A group that has its note once it is a quorum.
-pub fn quorum(name: &str, nodes: NodeSet, needed: u32, note: &str) -> Group {
+pub fn quorum(name: impl Say, nodes: NodeSet, needed: u32, note: impl Say) -> Group {
     let is_open = nodes.len() < needed;
-    let note = if is_open { "not a quorum yet" } else { note }.to_owned();
+    let note = if is_open { "not a quorum yet".into() } else { note.said() };
     Group { is_open, note, ..Group::new(name, nodes) }
 }

@@ -4,23 +4,24 @@
 use crate::model::history::History;
 use crate::model::ids::NodeId;
 use crate::model::operation::Operation;
-use stdx::worded;
+use stdx::{Phrase, Say};
 
 /// The name for each role; empty for an empty role. Nodes that share a role are numbered: “app 1”, “app 2”.
 /// `user_words` must reach the reader unchanged, as must the clients' keys and values.
-pub fn role_names(roles: &[&str], history: &History, user_words: &[&str]) -> Vec<String> {
-    let mut names: Vec<String> = Vec::new();
+pub fn role_names(roles: &[&str], history: &History, user_words: &[&str]) -> Vec<Phrase> {
+    let mut names: Vec<Phrase> = Vec::new();
     for role in roles {
         let count = |name: &str| roles.iter().filter(|it| it.eq_ignore_ascii_case(name)).count();
-        let is_free = |name: &String| {
-            count(name) == 0 && !names.iter().any(|it| it.eq_ignore_ascii_case(name))
+        let is_free = |name: &Phrase| {
+            count(name.as_str()) == 0
+                && !names.iter().any(|it| it.as_str().eq_ignore_ascii_case(name.as_str()))
         };
         names.push(match count(role) {
             // A single letter is the name of a client.
-            _ if role.len() < 2 || mentioned(role).next().is_some() => String::new(),
-            1 => (*role).to_owned(),
+            _ if role.len() < 2 || mentioned(role).next().is_some() => Phrase::default(),
+            1 => role.said(),
             _ => (1..=2 * roles.len())
-                .map(|number| worded!("{0} {1}", role, number))
+                .map(|number| Phrase::field(&role, &number))
                 .find(is_free)
                 .unwrap_or_default(),
         });
@@ -28,7 +29,7 @@ pub fn role_names(roles: &[&str], history: &History, user_words: &[&str]) -> Vec
     let data = history.records().iter().flat_map(|record| texts(&record.operation));
     for node in data.chain(user_words.iter().copied()).flat_map(mentioned) {
         if let Some(name) = names.get_mut(node.index()) {
-            name.clear();
+            *name = Phrase::default();
         }
     }
     names

@@ -10,8 +10,8 @@ use crate::model::operation::{
 use crate::model::view::Field;
 use crate::protocol::Request;
 use consistency::{Cells, Deed, Told, perform};
+use stdx::phrase;
 use stdx::sorted_map::SortedMap;
-use stdx::worded;
 
 /// A key-value store with queues and file locks. The same operations in the same order give the
 /// same store.
@@ -193,7 +193,7 @@ impl Store {
             fields.push(Field::new(&**queue, format!("[{}]", items.join(" "))));
         }
         for (file, holder) in &self.locks {
-            fields.push(Field::new(worded!("lock {0}", file), holder));
+            fields.push(Field::new(phrase!("lock {0}", file), holder));
         }
         fields
     }

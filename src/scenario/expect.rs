@@ -5,10 +5,9 @@ use crate::history::{earned_verdict, judge_is_ready};
 use crate::model::ids::{ClientId, NodeId, RuleId};
 use crate::model::view::{NodeView, Shape, WholeLog};
 use crate::scenario::{Selector, Step, run};
-use crate::world::Status;
-use crate::world::World;
+use crate::world::{Status, World};
 use consistency::{Model, Verdict};
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// Something that must be so.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,7 +48,7 @@ pub enum Expectation {
 ///
 /// # Errors
 /// The actual state.
-pub fn check(sim: &World, expectation: &Expectation) -> Result<(), String> {
+pub fn check(sim: &World, expectation: &Expectation) -> Result<(), Phrase> {
     let violation =
         |place: u8| sim.violations().iter().find(move |violation| violation.invariant == place);
     match expectation {
@@ -63,12 +62,12 @@ pub fn check(sim: &World, expectation: &Expectation) -> Result<(), String> {
         }
         Expectation::Fact { node, fact: name, value } => match fact(sim, *node, name) {
             Some(found) => same(value.clone(), found),
-            None => Err(worded!("{0} has no “{1}”", node, name)),
+            None => Err(phrase!("{0} has no “{1}”", node, name)),
         },
         Expectation::Reply(client, expected) => {
             let last = sim.history().records().iter().rev().find(|record| record.client == *client);
             let Some(last) = last else {
-                return Err(worded!("client {0} has sent no request", client));
+                return Err(phrase!("client {0} has sent no request", client));
             };
             same(
                 expected.clone(),
@@ -81,26 +80,26 @@ pub fn check(sim: &World, expectation: &Expectation) -> Result<(), String> {
         }
         Expectation::Invariant(place, violated) => match (violation(*place), violated) {
             (Some(_), true) | (None, false) => Ok(()),
-            (None, true) => Err("it holds".to_owned()),
+            (None, true) => Err("it holds".into()),
             (Some(violation), false) => Err(violation.why.clone()),
         },
         Expectation::AllHold => match sim.violations().first() {
             None => Ok(()),
             Some(violation) => {
                 let id = sim.sheet().invariants[usize::from(violation.invariant)].id;
-                Err(worded!("{0}: {1}", id, violation.why))
+                Err(phrase!("{0}: {1}", id, violation.why))
             }
         },
         Expectation::Refused => match sim.last().refused {
             Some(_) => Ok(()),
-            None => Err("no command was refused".to_owned()),
+            None => Err("no command was refused".into()),
         },
         Expectation::InFlight(selector, expected) => {
             let (count, nth) = (run::matching(sim, selector).len(), selector.nth as usize);
             match (count > nth, expected) {
                 (true, true) | (false, false) => Ok(()),
-                (false, true) if count == 0 => Err("no such message is in flight".to_owned()),
-                _ => Err(worded!("{0} in flight", count)),
+                (false, true) if count == 0 => Err("no such message is in flight".into()),
+                _ => Err(phrase!("{0} in flight", count)),
             }
         }
         Expectation::History(model, holds) => history(sim, *model, *holds),
@@ -110,7 +109,7 @@ pub fn check(sim: &World, expectation: &Expectation) -> Result<(), String> {
             if set.contains(*rule) {
                 Ok(())
             } else {
-                Err(worded!("it was not {0}", if *applied { "applied" } else { "missed" }))
+                Err(phrase!("it was not {0}", if *applied { "applied" } else { "missed" }))
             }
         }
     }
@@ -122,7 +121,8 @@ pub(crate) fn fact(sim: &World, node: NodeId, name: &str) -> Option<String> {
         "log" | "committed" => sim.whole_log(node).map(|log| of_log(&log, name)),
         _ => None,
     };
-    let drawn = |name| fact_of(&sim.node_view(node), sim.sheet().period, name);
+    let drawn =
+        |name| fact_of(&sim.node_view(node), sim.sheet().period, name).map(|it| it.to_string());
     whole
         .or_else(|| drawn(name))
         .or_else(|| sim.fact(node, name))
@@ -136,13 +136,13 @@ pub(crate) fn require_checker(steps: &[Step]) -> Result<(), &'static str> {
     if steps.iter().any(is_about_history) { judge_is_ready() } else { Ok(()) }
 }
 
-fn history(sim: &World, model: Model, expected: bool) -> Result<(), String> {
+fn history(sim: &World, model: Model, expected: bool) -> Result<(), Phrase> {
     match (earned_verdict(sim, model)?, expected) {
         (Verdict::Holds(_), true) | (Verdict::Violated(_), false) => Ok(()),
-        (Verdict::Holds(_), false) => Err(worded!("it is {0}", model.info().id)),
+        (Verdict::Holds(_), false) => Err(phrase!("it is {0}", model.info().id)),
         (Verdict::Violated(violation), true) => Err(violation.explanation),
-        (Verdict::GaveUp(why), _) => Err(worded!("the check gave up: {0}", why)),
-        (Verdict::NotApplicable(why), _) => Err(why.to_owned()),
+        (Verdict::GaveUp(why), _) => Err(phrase!("the check gave up: {0}", why)),
+        (Verdict::NotApplicable(why), _) => Err(why.into()),
     }
 }
 
@@ -166,8 +166,8 @@ pub fn status_word(status: Status) -> &'static str {
     }
 }
 
-fn same(expected: String, found: String) -> Result<(), String> {
-    if expected == found { Ok(()) } else { Err(worded!("it is {0}", found)) }
+fn same(expected: String, found: String) -> Result<(), Phrase> {
+    if expected == found { Ok(()) } else { Err(phrase!("it is {0}", found)) }
 }
 
 /// `log` or `committed`.
@@ -179,25 +179,25 @@ fn of_log(log: &WholeLog, fact: &str) -> String {
     }
 }
 
-fn fact_of(view: &NodeView, period: &str, fact: &str) -> Option<String> {
+fn fact_of(view: &NodeView, period: &str, fact: &str) -> Option<Phrase> {
     if fact == "role" {
-        return Some(view.role.to_owned());
+        return Some(view.role.into());
     }
     if fact == period {
-        return Some(view.period.to_string());
+        return Some(view.period.said());
     }
     if fact == "log" || fact == "committed" {
         let cells = &view.logs.first()?.cells;
         let last = cells.iter().rev().find(|cell| cell.committed);
         let (periods, committed) = (cells.iter().map(|cell| cell.period).collect(), last);
         let committed = committed.map_or(0, |cell| cell.index);
-        return Some(of_log(&WholeLog { periods, committed }, fact));
+        return Some(of_log(&WholeLog { periods, committed }, fact).into());
     }
     if let Some(key) = fact.strip_prefix("value ") {
         let found = view.data.iter().find(|field| field.name == key);
-        return Some(found.map_or("absent".to_owned(), |field| field.value.clone()));
+        return Some(found.map_or("absent".into(), |field| field.value.clone()));
     }
-    let named = |field: &&crate::model::view::Field| field.name.replace(' ', "-") == fact;
+    let named = |field: &&crate::model::view::Field| field.name.as_str().replace(' ', "-") == fact;
     let field = view.durable.iter().find(named).or_else(|| view.volatile.iter().find(named))?;
     Some(field.value.clone())
 }

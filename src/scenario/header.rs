@@ -10,7 +10,7 @@ use crate::world::bounds::{RATE_PERMILLE_MAX, SPAN_MS_MAX};
 use crate::world::{
     ClockConditions, Config, LinkConditions, SetupError, WorkloadConditions, workload,
 };
-use stdx::{phrase, worded};
+use stdx::{Phrase, Say, phrase};
 
 /// Reads a header line; false where the keyword is none.
 pub(super) fn header<'a>(
@@ -77,7 +77,7 @@ pub(super) fn header<'a>(
             let name = line.word("the name of a workload")?;
             let found = workload::find(name).filter(|(_, found)| found.is_carried_by(sheet));
             let Some((place, _)) = found else {
-                return line.error(worded!(
+                return line.error(phrase!(
                     "{0} has no workload “{1}”; expected one of: {2}",
                     sheet.title,
                     name,
@@ -178,7 +178,7 @@ fn link(line: &mut Line<'_>, config: &mut Config, places: &mut HeaderPlaces) -> 
         }
         if senders.len() * receivers.len() > 1 && config.links.len() > LINKS_MAX {
             return start
-                .error(worded!("at most {0} links have conditions of their own", LINKS_MAX));
+                .error(phrase!("at most {0} links have conditions of their own", LINKS_MAX));
         }
     }
     Ok(())
@@ -199,27 +199,27 @@ pub(super) fn finish(scenario: &Scenario, places: HeaderPlaces) -> Parsed<()> {
     for (node, place) in places.nodes {
         let message = match node {
             Endpoint::Node(node) if node.0 >= config.nodes => {
-                worded!("there is no {0}: {1|node|nodes}", node, config.nodes)
+                phrase!("there is no {0}: {1|node|nodes}", node, config.nodes)
             }
             Endpoint::Client(client) if client.0 >= config.clients => {
-                worded!("there is no client {0}: {1|client|clients}", client, config.clients)
+                phrase!("there is no client {0}: {1|client|clients}", client, config.clients)
             }
             _ => continue,
         };
         return Err(TextError { message, ..place });
     }
     let entry = scenario.entry();
-    let beginning = TextError { line: 1, column: 1, message: String::new() };
+    let beginning = TextError { line: 1, column: 1, message: Phrase::default() };
     match entry.check(config) {
         Ok(()) => Ok(()),
         // A disk that cannot be read is one that a line gave.
         Err(SetupError::Disk { node, expected }) => {
             let place = places.disks.into_iter().rev().find(|(of, _)| *of == node);
             let place = place.map_or(beginning, |(_, place)| place);
-            Err(TextError { message: worded!("expected {0}", expected), ..place })
+            Err(TextError { message: phrase!("expected {0}", expected), ..place })
         }
         Err(error) => {
-            let message = error.to_string();
+            let message = error.said();
             Err(TextError { message, ..places.sizes.unwrap_or(beginning) })
         }
     }

@@ -9,7 +9,7 @@ use crate::model::ids::{
 use crate::model::sites::Site;
 use crate::protocol::Sheet;
 use crate::world::bounds::SPAN_MS_MAX;
-use stdx::{Say, phrase, worded};
+use stdx::{Phrase, Say, phrase};
 
 /// A reader of one line, word by word; it knows where it is.
 #[derive(Clone)]
@@ -76,7 +76,7 @@ impl<'a> Line<'a> {
     }
 
     /// An error at the word read last.
-    pub(crate) fn error<T>(&self, message: impl Into<String>) -> Parsed<T> {
+    pub(crate) fn error<T>(&self, message: impl Into<Phrase>) -> Parsed<T> {
         self.error_at(self.next.saturating_sub(1), message)
     }
 
@@ -91,7 +91,7 @@ impl<'a> Line<'a> {
     }
 
     /// An error at the word to be read next.
-    pub(crate) fn error_here<T>(&self, message: impl Into<String>) -> Parsed<T> {
+    pub(crate) fn error_here<T>(&self, message: impl Into<Phrase>) -> Parsed<T> {
         self.error_at(self.next, message)
     }
 
@@ -103,13 +103,13 @@ impl<'a> Line<'a> {
     #[inline(never)]
     fn mismatch(&self, expected: &dyn Say) -> TextError {
         let message = phrase!("expected {0}, found “{1}”", expected.said(), self.read_last());
-        self.fault_read_last(message.english())
+        self.fault_read_last(message)
     }
 
     /// An error at the word read last: no such thing has that name.
     pub(crate) fn no_such<T>(&self, thing: &str, names: &[&str]) -> Parsed<T> {
         let (name, names) = (self.read_last(), names.join(", "));
-        let message = worded!("there is no {0} “{1}”; expected one of: {2}", thing, name, names);
+        let message = phrase!("there is no {0} “{1}”; expected one of: {2}", thing, name, names);
         Err(self.fault_read_last(message))
     }
 
@@ -117,25 +117,25 @@ impl<'a> Line<'a> {
         self.words.get(self.next.saturating_sub(1)).map_or("", |(_, word)| *word)
     }
 
-    fn error_at<T>(&self, place: usize, message: impl Into<String>) -> Parsed<T> {
+    fn error_at<T>(&self, place: usize, message: impl Into<Phrase>) -> Parsed<T> {
         Err(self.fault(place, message.into()))
     }
 
     // Not inlined, as other readers below are not: the places that call them are many, and cold.
     #[inline(never)]
-    fn fault(&self, place: usize, message: String) -> TextError {
+    fn fault(&self, place: usize, message: Phrase) -> TextError {
         TextError { message, ..self.place_at(place) }
     }
 
     #[inline(never)]
-    fn fault_read_last(&self, message: String) -> TextError {
+    fn fault_read_last(&self, message: Phrase) -> TextError {
         self.fault(self.next.saturating_sub(1), message)
     }
 
     fn place_at(&self, place: usize) -> TextError {
         let byte = self.words.get(place).map_or(self.text.trim_end().len(), |(byte, _)| *byte);
         let column = self.text[..byte].chars().count() as u32 + 1;
-        TextError { line: self.number, column, message: String::new() }
+        TextError { line: self.number, column, message: Phrase::default() }
     }
 
     /// The next word, if there is one, without reading it.
@@ -157,8 +157,7 @@ impl<'a> Line<'a> {
                 self.next += 1;
                 Ok(word)
             }
-            None => self
-                .error_here(phrase!("expected {0}, but the line ends", expected.said()).english()),
+            None => self.error_here(phrase!("expected {0}, but the line ends", expected.said())),
         }
     }
 
@@ -189,7 +188,7 @@ impl<'a> Line<'a> {
         match self.peek() {
             None => Ok(()),
             Some(word) => {
-                self.error_here(worded!("expected the end of the line, found “{0}”", word))
+                self.error_here(phrase!("expected the end of the line, found “{0}”", word))
             }
         }
     }
@@ -241,11 +240,11 @@ impl<'a> Line<'a> {
         let names: Vec<&str> = self.sites.iter().map(|site| &*site.name).collect();
         match names.iter().position(|other| *other == name) {
             Some(index) => Ok(index),
-            None if names.is_empty() => self.error(worded!(
+            None if names.is_empty() => self.error(phrase!(
                 "there is no site “{0}”; expected a line such as `site {0} n1 A`",
                 name
             )),
-            None => self.error(worded!(
+            None => self.error(phrase!(
                 "there is no {0} “{1}”; expected one of: {2}",
                 "site",
                 name,
@@ -408,7 +407,7 @@ pub(crate) fn words(line: &mut Line<'_>) -> Parsed<String> {
         return line.error("expected some words after this");
     }
     if text.len() > WORDS_BYTES_MAX {
-        return line.error(worded!("at most {0} bytes of words", WORDS_BYTES_MAX));
+        return line.error(phrase!("at most {0} bytes of words", WORDS_BYTES_MAX));
     }
     Ok(text.to_owned())
 }

@@ -59,7 +59,7 @@ pub use query::{from_query, to_query};
 pub(crate) use strip::is_versioned;
 
 use pack::{Read, Reader, Writer};
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 const PREFIX: &str = "v1.";
 const VERSION: u32 = 1;
@@ -208,21 +208,20 @@ fn checked_payload(link: &str, body: &str) -> Result<Vec<u8>, LinkError> {
     let (text, found) = link.split_at(link.len() - CHECKSUM_CHARS);
     let expected = checksum(text);
     if expected != found {
-        return Err(LinkError::Altered { expected, found: found.to_owned() });
+        return Err(LinkError::Altered { expected: expected.into(), found: found.to_owned() });
     }
     // From here on the text is what somebody's encoder made, and only a strange one makes these.
-    let invalid = |what: String| LinkError::Invalid { what };
+    let invalid = |what: Phrase| LinkError::Invalid { what };
     let payload = URL_SAFE_NO_PAD
         .decode(&text[PREFIX.len()..])
-        .map_err(|error| invalid(format!("expected base64url: {error}")))?;
+        .map_err(|error| invalid(format!("expected base64url: {error}").into()))?;
     let mut reader = Reader::new(&payload);
     let length = reader.number("the length", LINK_CHARS_MAX as u64).map_err(invalid)?;
     let rest = reader.rest();
     if length != rest.len() as u64 {
-        return Err(invalid(format!(
-            "its length is {length}, but it has {}",
-            counted(rest.len(), "byte")
-        )));
+        return Err(invalid(
+            format!("its length is {length}, but it has {}", counted(rest.len(), "byte")).into(),
+        ));
     }
     Ok(rest.to_vec())
 }
@@ -238,17 +237,17 @@ fn unpack(payload: &[u8]) -> Read<Vec<u8>> {
                 format!("its content does not unfold to {CONTENT_BYTES_MAX} bytes or fewer")
             })?
         }
-        _ => return Err(format!("its flags are {flags}, expected 0 to 3")),
+        _ => return Err(format!("its flags are {flags}, expected 0 to 3").into()),
     };
     if flags & DELTA == 0 { Ok(content) } else { frozen::expand(&content) }
 }
 
 /// Checks that the scenario is one that its text can say.
-fn check(scenario: &Scenario) -> Result<(), String> {
+fn check(scenario: &Scenario) -> Result<(), Phrase> {
     let printed = text::print(scenario);
     let mut parsed = text::parse(&printed).map_err(|error| {
         let line = printed.lines().nth((error.line as usize).saturating_sub(1)).unwrap_or_default();
-        worded!("“{0}”: {1}", excerpt(line), error.message)
+        phrase!("“{0}”: {1}", excerpt(line), error.message)
     })?;
     // A text trims the blank lines around source code, which a link keeps as they were typed.
     if parsed.config.definition.is_some() {
@@ -261,10 +260,10 @@ fn check(scenario: &Scenario) -> Result<(), String> {
     let mut steps = scenario.steps.iter().zip(&parsed.steps).zip(1..);
     Err(match steps.find(|((packed, said), _)| packed != said) {
         Some(((packed, _), place)) => {
-            let step = excerpt(&scenario.step_text(packed));
-            format!("step {place}, “{step}”, is not what its text says")
+            let step = excerpt(scenario.step_text(packed).as_str());
+            format!("step {place}, “{step}”, is not what its text says").into()
         }
-        None => "what comes before its steps is not what its text says".to_owned(),
+        None => "what comes before its steps is not what its text says".into(),
     })
 }
 

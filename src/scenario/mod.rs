@@ -3,8 +3,6 @@
 //! It is at once preset, lesson, regression test and share link. People write it as text
 //! ([`text`]), links carry it packed ([`link`]), [`run`] turns its steps into actions.
 
-use std::fmt;
-
 use crate::model::action::{ActionKind, Input};
 use crate::model::budget::Budget;
 use crate::model::ids::{ClientId, Endpoint, EndpointSet, NodeId};
@@ -331,14 +329,16 @@ pub struct TextError {
     /// The column, from one, in characters.
     pub column: u32,
     /// The value found and the expected one.
-    pub message: String,
+    pub message: Phrase,
 }
 
-impl fmt::Display for TextError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {}, column {}: {}", self.line, self.column, self.message)
+impl Say for TextError {
+    fn said(&self) -> Phrase {
+        phrase!("line {0}, column {1}: {2}", self.line, self.column, self.message)
     }
 }
+
+stdx::printed_as_said!(TextError);
 
 impl std::error::Error for TextError {}
 

@@ -15,7 +15,7 @@ use crate::protocols;
 use crate::world::bounds::{CLOCK_MS_MAX, RATE_PERMILLE_MAX, SPAN_MS_MAX};
 use crate::world::{Config, Status, kind_of_name};
 use consistency::{MODELS, Model};
-use stdx::{phrase, text_file, worded};
+use stdx::{Phrase, phrase, text_file};
 
 const HEADERS: &str = "title, about, nodes, clients, seed, pace, open-at, budget, network, link, site, \
                        rtt, waiting, workload, start-clock, set, without or disk";
@@ -67,9 +67,9 @@ fn parse_of(
     text: &str,
     protocol: impl FnOnce(&mut Line<'_>, Option<Program>) -> Parsed<Scenario>,
 ) -> Parsed<(Scenario, Vec<u32>)> {
-    let at_start = |message: String| TextError { line: 1, column: 1, message };
+    let at_start = |message: Phrase| TextError { line: 1, column: 1, message };
     if text.len() > TEXT_BYTES_MAX {
-        return Err(at_start(worded!("a scenario has at most {0} bytes", TEXT_BYTES_MAX)));
+        return Err(at_start(phrase!("a scenario has at most {0} bytes", TEXT_BYTES_MAX)));
     }
     let text = text_file::plain(text);
     let (text, program) = program::split(&text);
@@ -83,7 +83,7 @@ fn parse_of(
         if !line.is_empty() {
             let keyword = line.word("`protocol`")?;
             if keyword != "protocol" {
-                return line.error(worded!(
+                return line.error(phrase!(
                     "the first line must be `protocol NAME`, found “{0}”",
                     keyword
                 ));
@@ -112,15 +112,15 @@ fn parse_of(
         if !step(&mut line, keyword, &mut scenario.steps, sheet, &scenario.config)? {
             return line.error(match (is_header, is_header_word(keyword)) {
                 (true, _) => {
-                    worded!(
+                    phrase!(
                         "“{0}” is no keyword; expected {1}, or a step: {2}",
                         keyword,
                         HEADERS,
                         STEPS
                     )
                 }
-                (false, true) => worded!("`{0}` must come before the first step", keyword),
-                (false, false) => worded!("“{0}” is no step; expected {1}", keyword, STEPS),
+                (false, true) => phrase!("`{0}` must come before the first step", keyword),
+                (false, false) => phrase!("“{0}” is no step; expected {1}", keyword, STEPS),
             });
         }
         line.end()?;
@@ -129,9 +129,9 @@ fn parse_of(
         for step in &scenario.steps[before..] {
             if let Some(name) = unknown_participant(&scenario.config, step) {
                 let (nodes, clients) = (scenario.config.nodes, scenario.config.clients);
-                return line.error(worded!(
+                return line.error(phrase!(
                     "there is no {0}: {1|node|nodes}, {2|client|clients}",
-                    name.english(),
+                    name,
                     nodes,
                     clients
                 ));
@@ -159,7 +159,7 @@ fn declare_by_settings(text: &str, scenario: &mut Scenario) {
 /// Checks that a scenario can have the steps of this line, with which it has `count`.
 fn check_added(line: &Line<'_>, scenario: &Scenario, added: &[Step], count: usize) -> Parsed<()> {
     if count > STEPS_MAX {
-        return line.error(worded!("a scenario has at most {0} steps", STEPS_MAX));
+        return line.error(phrase!("a scenario has at most {0} steps", STEPS_MAX));
     }
     let by_time = [Step::Run(0), Step::At(0)].map(|step| std::mem::discriminant(&step));
     if scenario.pace == Pace::AtRandom
@@ -190,18 +190,18 @@ fn registered_protocol(line: &mut Line<'_>, program: Option<Program>) -> Parsed<
 /// As [`parse`].
 pub(crate) fn parse_steps(scenario: &Scenario, text: &str) -> Parsed<Vec<Step>> {
     let sites = &scenario.config.sites;
-    let (mut line, mut steps) = (Line::new(1, text).with_sites(&sites), Vec::new());
+    let (mut line, mut steps) = (Line::new(1, text).with_sites(sites), Vec::new());
     let keyword = line.word("a step")?;
     if !step(&mut line, keyword, &mut steps, scenario.sheet(), &scenario.config)? {
-        return line.error(worded!("“{0}” is no step; expected {1}", keyword, STEPS));
+        return line.error(phrase!("“{0}” is no step; expected {1}", keyword, STEPS));
     }
     line.end()?;
     match steps.iter().find_map(|step| unknown_participant(&scenario.config, step)) {
         Some(name) => {
             let (nodes, clients) = (scenario.config.nodes, scenario.config.clients);
-            line.error(worded!(
+            line.error(phrase!(
                 "there is no {0}: {1|node|nodes}, {2|client|clients}",
-                name.english(),
+                name,
                 nodes,
                 clients
             ))
@@ -450,7 +450,7 @@ fn invocation(line: &mut Line<'_>, sheet: &Sheet) -> Parsed<ActionKind> {
     match Operation::parse(&words) {
         Ok(operation) if !sheet.operations.contains(&operation.kind()) => {
             let names: Vec<&str> = sheet.operations.iter().map(|kind| kind.name).collect();
-            line.error(worded!(
+            line.error(phrase!(
                 "{0} supports no {1}; expected one of: {2}",
                 sheet.title,
                 operation.kind().name,
@@ -459,7 +459,7 @@ fn invocation(line: &mut Line<'_>, sheet: &Sheet) -> Parsed<ActionKind> {
         }
         Ok(operation) => Ok(ActionKind::Invoke { client, node: to, operation }),
         Err(expected) => {
-            line.error(worded!("expected {0}, found “{1}”", expected, words.join(" ")))
+            line.error(phrase!("expected {0}, found “{1}”", expected, words.join(" ")))
         }
     }
 }
@@ -555,7 +555,7 @@ fn expectation(line: &mut Line<'_>, sheet: &Sheet, config: &Config) -> Parsed<Ex
                 Some(model) => Expectation::History(model, holds),
                 None => {
                     let names: Vec<&str> = MODELS.iter().map(|info| info.id).collect();
-                    return line.error(worded!(
+                    return line.error(phrase!(
                         "there is no consistency model “{0}”; expected one of: {1}",
                         name,
                         names.join(", ")
@@ -567,9 +567,9 @@ fn expectation(line: &mut Line<'_>, sheet: &Sheet, config: &Config) -> Parsed<Ex
         word => match node(word) {
             Some(node) => node_expectation(line, sheet, node)?,
             None if client(word).is_some() => {
-                return line.error(worded!("expected `reply {0}` and a result", word));
+                return line.error(phrase!("expected `reply {0}` and a result", word));
             }
-            None => return line.error(worded!("expected {0}; found “{1}”", FORMS, word)),
+            None => return line.error(phrase!("expected {0}; found “{1}”", FORMS, word)),
         },
     })
 }

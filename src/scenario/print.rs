@@ -12,17 +12,17 @@ use crate::world::describe::action_line;
 use crate::world::workload::WORKLOADS;
 use crate::world::{ClientConditions, LinkConditions, WorkloadConditions, kind_name};
 use stdx::sorted_map::SortedMap;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// Prints a scenario; parsing the result gives the same scenario.
 pub fn print(scenario: &Scenario) -> String {
     let sheet = scenario.sheet();
     let sites = &scenario.config.sites;
-    let mut lines = header(scenario, sheet, &sites);
+    let mut lines = header(scenario, sheet, sites);
     if !scenario.steps.is_empty() {
         lines.push(String::new());
     }
-    lines.extend(scenario.steps.iter().map(|step| step_line(sheet, &sites, step)));
+    lines.extend(scenario.steps.iter().map(|step| step_line(sheet, sites, step).to_string()));
     lines.extend(program::lines(scenario));
     lines.push(String::new());
     lines.join("\n")
@@ -70,7 +70,7 @@ fn header(scenario: &Scenario, sheet: &Sheet, sites: &Sites) -> Vec<String> {
         // A link that is as the network must still say something.
         let mut text = print_network(conditions, &config.default_link(from, to));
         if text.is_empty() {
-            text = delay(conditions);
+            text = delay(conditions).to_string();
         }
         line(format!("link {from}->{to} {text}"));
     }
@@ -111,8 +111,8 @@ fn header(scenario: &Scenario, sheet: &Sheet, sites: &Sites) -> Vec<String> {
     lines
 }
 
-fn delay(conditions: &LinkConditions) -> String {
-    worded!("delay {0}..{1}", conditions.delay_min_ms, conditions.delay_max_ms)
+fn delay(conditions: &LinkConditions) -> Phrase {
+    phrase!("delay {0}..{1}", conditions.delay_min_ms, conditions.delay_max_ms)
 }
 
 /// The conditions of a network, as far as they differ from `base`.
@@ -123,34 +123,34 @@ pub fn print_network(conditions: &LinkConditions, base: &LinkConditions) -> Stri
         parts.push(delay(conditions));
     }
     if conditions.loss_permille != base.loss_permille {
-        parts.push(format!("loss {}", percent(conditions.loss_permille)));
+        parts.push(format!("loss {}", percent(conditions.loss_permille)).into());
     }
     if conditions.duplicate_permille != base.duplicate_permille {
-        parts.push(format!("duplicate {}", percent(conditions.duplicate_permille)));
+        parts.push(format!("duplicate {}", percent(conditions.duplicate_permille)).into());
     }
     if conditions.ordered != base.ordered {
-        parts.push(if conditions.ordered { "ordered" } else { "unordered" }.to_owned());
+        parts.push(if conditions.ordered { "ordered" } else { "unordered" }.into());
     }
-    parts.join(" ")
+    Phrase::join(parts, " ").to_string()
 }
 
 /// The workload of clients that ask by themselves, and its pauses.
-pub fn print_workload(conditions: &WorkloadConditions) -> String {
+pub fn print_workload(conditions: &WorkloadConditions) -> Phrase {
     let id = WORKLOADS.get(usize::from(conditions.workload)).map_or("?", |workload| workload.id);
-    worded!("{0} every {1}..{2}", id, conditions.rest_min_ms, conditions.rest_max_ms)
+    phrase!("{0} every {1}..{2}", id, conditions.rest_min_ms, conditions.rest_max_ms)
 }
 
 /// The conditions of a network, in full.
-pub fn print_network_of(conditions: &LinkConditions) -> String {
+pub fn print_network_of(conditions: &LinkConditions) -> Phrase {
     let mut text = delay(conditions);
     if conditions.loss_permille > 0 {
-        text = worded!("{0} loss {1}", text, percent(conditions.loss_permille));
+        text = phrase!("{0} loss {1}", text, percent(conditions.loss_permille));
     }
     if conditions.duplicate_permille > 0 {
-        text = worded!("{0} duplicate {1}", text, percent(conditions.duplicate_permille));
+        text = phrase!("{0} duplicate {1}", text, percent(conditions.duplicate_permille));
     }
     if conditions.ordered {
-        text = worded!("{0} ordered", text);
+        text = phrase!("{0} ordered", text);
     }
     text
 }
@@ -163,31 +163,33 @@ fn percent(permille: u32) -> String {
 }
 
 /// Prints one step of a scenario without sites.
-pub fn print_step(sheet: &Sheet, step: &Step) -> String {
+pub fn print_step(sheet: &Sheet, step: &Step) -> Phrase {
     step_line(sheet, &Sites::default(), step)
 }
 
 impl Scenario {
     /// Prints one step, with the names of this scenario's sites.
-    pub fn step_text(&self, step: &Step) -> String {
+    pub fn step_text(&self, step: &Step) -> Phrase {
         step_line(self.sheet(), &self.config.sites, step)
     }
 }
 
-fn step_line(sheet: &Sheet, sites: &Sites, step: &Step) -> String {
+fn step_line(sheet: &Sheet, sites: &Sites, step: &Step) -> Phrase {
     match step {
-        Step::Note(language, words) => format!("note{} {words}", language.suffix()),
-        Step::Expect(expectation) => format!("expect {}", print_expectation(sheet, expectation)),
-        Step::Run(ms) => format!("run {ms}"),
-        Step::At(ms) => format!("at {ms}"),
-        Step::Steps(count) => format!("step {count}"),
-        Step::Settle => "settle".to_owned(),
-        Step::Wait(ms) => format!("wait {ms}"),
+        Step::Note(language, words) => format!("note{} {words}", language.suffix()).into(),
+        Step::Expect(expectation) => {
+            format!("expect {}", print_expectation(sheet, expectation)).into()
+        }
+        Step::Run(ms) => format!("run {ms}").into(),
+        Step::At(ms) => format!("at {ms}").into(),
+        Step::Steps(count) => format!("step {count}").into(),
+        Step::Settle => "settle".into(),
+        Step::Wait(ms) => format!("wait {ms}").into(),
         Step::Message(verb, selector) => {
             let message = print_selector(sheet, selector);
             match verb {
-                MessageVerb::Delay(by_ms) => worded!("delay {0} by {1}", message, by_ms),
-                _ => worded!("{0} {1}", verb.word(), message),
+                MessageVerb::Delay(by_ms) => phrase!("delay {0} by {1}", message, by_ms),
+                _ => Phrase::field(&verb.word(), &message),
             }
         }
         // Transcripts say `lie`, and so do stored scenarios.
@@ -200,7 +202,7 @@ fn step_line(sheet: &Sheet, sites: &Sites, step: &Step) -> String {
     }
 }
 
-fn print_selector(sheet: &Sheet, selector: &Selector) -> String {
+fn print_selector(sheet: &Sheet, selector: &Selector) -> Phrase {
     let end = |end: Option<Endpoint>| end.map_or("*".to_owned(), |end| end.to_string());
     let mut text = end(selector.to);
     if let Some(kind) = selector.kind {
@@ -209,7 +211,7 @@ fn print_selector(sheet: &Sheet, selector: &Selector) -> String {
     if selector.nth > 0 {
         let _ = write!(text, " #{}", selector.nth + 1);
     }
-    worded!("{0}->{1}", end(selector.from), text)
+    phrase!("{0}->{1}", end(selector.from), text)
 }
 
 fn print_expectation(sheet: &Sheet, expectation: &Expectation) -> String {

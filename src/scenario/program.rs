@@ -65,7 +65,7 @@ impl Program {
     }
 
     pub(super) fn at_keyword(&self, message: String) -> TextError {
-        TextError { line: self.keyword, column: 1, message }
+        TextError { line: self.keyword, column: 1, message: message.into() }
     }
 
     /// An error at its place in the text before it was tidied.

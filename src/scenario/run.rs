@@ -1,14 +1,11 @@
 //! Steps to actions. The same unfolding serves the page, the command line, links and tests.
 
-use std::fmt;
-
 use super::bounds::ACTIONS_MAX;
 use super::{MessageVerb, Pace, Selector, Step};
 use crate::model::action::{Action, ActionKind};
 use crate::model::ids::MessageId;
-use crate::world::{MessageInfo, World};
-use crate::world::{Refusal, Schedule};
-use stdx::worded;
+use crate::world::{MessageInfo, Refusal, Schedule, World};
+use stdx::{Phrase, Say, phrase};
 
 /// The most deliveries that one `settle` makes before it says that the network never quietens.
 const SETTLE_MAX: u32 = 10_000;
@@ -30,25 +27,26 @@ pub enum StepError {
     TooManyActions,
 }
 
-impl fmt::Display for StepError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl Say for StepError {
+    fn said(&self) -> Phrase {
         match self {
-            StepError::Refused(refusal) => refusal.fmt(f),
-            StepError::NoMessage => f.write_str("no such message is in flight at this step"),
+            StepError::Refused(refusal) => refusal.said(),
+            StepError::NoMessage => "no such message is in flight at this step".into(),
             StepError::FewerMessages(count) => {
-                f.write_str(&worded!("only {0} such messages are in flight at this step", count))
+                phrase!("only {0} such messages are in flight at this step", count)
             }
-            StepError::NothingLeft => f.write_str("nothing more happens by itself"),
-            StepError::NeverSettles => f.write_str(&worded!(
-                "after {0} deliveries messages are still in flight",
-                SETTLE_MAX
-            )),
+            StepError::NothingLeft => "nothing more happens by itself".into(),
+            StepError::NeverSettles => {
+                phrase!("after {0} deliveries messages are still in flight", SETTLE_MAX)
+            }
             StepError::TooManyActions => {
-                f.write_str(&worded!("a run has at most {0} actions", ACTIONS_MAX))
+                phrase!("a run has at most {0} actions", ACTIONS_MAX)
             }
         }
     }
 }
+
+stdx::printed_as_said!(StepError);
 
 impl From<Refusal> for StepError {
     fn from(refusal: Refusal) -> Self {

@@ -9,7 +9,7 @@ use crate::model::ids::{Endpoint, EndpointSet, NodeSet};
 use crate::model::sites::{NAME_CHARS_MAX, SITES_MAX, Site, Sites};
 use crate::world::Config;
 use crate::world::bounds::SPAN_MS_MAX;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 const ROUND_TRIP: &str = "a round trip in milliseconds";
 
@@ -65,9 +65,9 @@ fn read_lines(text: &str, scenario: &mut Scenario) -> Parsed<()> {
     let (low, high) = sheet.nodes_range;
     let homeless = EndpointSet::from(NodeSet::all(config.nodes.min(high))).without(members);
     let message = match homeless.iter().next() {
-        Some(node) => worded!("{0} is in no site; expected every node in a `site` line", node),
+        Some(node) => phrase!("{0} is in no site; expected every node in a `site` line", node),
         None if !(low..=high).contains(&named) => {
-            worded!("{0} takes {1} to {2|node|nodes}, here are {3}", sheet.title, low, high, named)
+            phrase!("{0} takes {1} to {2|node|nodes}, here are {3}", sheet.title, low, high, named)
         }
         None => {
             config.sites = sites;
@@ -92,20 +92,20 @@ pub(crate) fn name(line: &mut Line<'_>, sites: &Sites) -> Parsed<String> {
     let name = line.word("the name of a site")?;
     let is_allowed = |it: char| it.is_alphanumeric() || "-_.".contains(it);
     if endpoint(name).is_some() {
-        line.error(worded!(
+        line.error(phrase!(
             "“{0}” names a node or client; expected a site's name, such as east",
             name
         ))
     } else if !name.chars().all(is_allowed) || name.chars().count() > NAME_CHARS_MAX {
-        line.error(worded!(
+        line.error(phrase!(
             "expected a site's name of at most {0} letters, digits, “-”, “_” or “.”, found “{1}”",
             NAME_CHARS_MAX,
             name
         ))
     } else if sites.iter().any(|site| site.name == name) {
-        line.error(worded!("there is already a site “{0}”; expected one line for each site", name))
+        line.error(phrase!("there is already a site “{0}”; expected one line for each site", name))
     } else if sites.len() >= SITES_MAX.into() {
-        line.error(worded!("a scenario has at most {0} sites", SITES_MAX))
+        line.error(phrase!("a scenario has at most {0} sites", SITES_MAX))
     } else {
         Ok(name.to_owned())
     }
@@ -123,7 +123,7 @@ fn members(
     while line.peek().is_some() {
         let Some(member) = endpoint(line.word(MEMBER)?) else { return line.unexpected(MEMBER) };
         if let Some(other) = sites.locate(member) {
-            return line.error(worded!(
+            return line.error(phrase!(
                 "{0} is already in the site “{1}”; expected each node and client in one site",
                 member,
                 sites[other].name
@@ -131,10 +131,10 @@ fn members(
         }
         match (member, nodes, clients) {
             (Endpoint::Node(node), Some(count), _) if node.0 >= count => {
-                return line.error(worded!("there is no {0}: {1|node|nodes}", node, count));
+                return line.error(phrase!("there is no {0}: {1|node|nodes}", node, count));
             }
             (Endpoint::Client(client), _, Some(count)) if u16::from(client.0) >= count => {
-                return line.error(worded!(
+                return line.error(phrase!(
                     "there is no client {0}: {1|client|clients}",
                     client,
                     count
@@ -166,12 +166,12 @@ fn fractional_ms(word: &str) -> Option<FractionalMs> {
 }
 
 /// A note for each round trip of a text that is rounded, after the number of its line.
-pub(crate) fn rounding_notes(text: &str) -> Vec<(u32, String)> {
+pub(crate) fn rounding_notes(text: &str) -> Vec<(u32, Phrase)> {
     let note = |mut line: Line<'_>| {
         let mut word = || line.word(ROUND_TRIP).ok();
         let (one, other, written) = (word()?, word()?, word()?.trim_end_matches("ms"));
         let ms = fractional_ms(written).filter(|ms| !ms.is_exact)?;
-        let note = worded!(
+        let note = phrase!(
             "The round trip between {0} and {1} is rounded from {2} to {3} ms.",
             one,
             other,
@@ -196,7 +196,7 @@ fn read_round_trips(text: &str, sites: &mut Sites, places: &[TextError]) -> Pars
         };
         let earlier = given[one.max(other)][one.min(other)].replace(ms);
         if let Some(earlier) = earlier.filter(|earlier| *earlier != ms) {
-            return line.error(worded!(
+            return line.error(phrase!(
                 "an earlier line gives this round trip as {0} ms; expected one `rtt` line for each pair",
                 earlier
             ));
@@ -206,7 +206,7 @@ fn read_round_trips(text: &str, sites: &mut Sites, places: &[TextError]) -> Pars
     }
     for (index, row) in given.into_iter().enumerate() {
         if let Some(other) = row[..index].iter().position(Option::is_none) {
-            let message = worded!(
+            let message = phrase!(
                 "the round trip between {0} and {1} is missing; expected a line such as `rtt {0} {1} 70`",
                 sites[other].name,
                 sites[index].name

@@ -15,8 +15,8 @@ use crate::world::{Coverage, Refusal, World};
 use source::Fields;
 pub(crate) use source::changes_at;
 use stdx::meter::Meter;
-use stdx::one_line;
 use stdx::sorted_map::SortedMap;
+use stdx::{Phrase, one_line};
 
 /// The result of running a scenario.
 #[derive(Clone, Debug, Default)]
@@ -51,7 +51,7 @@ struct Writer {
     /// The index of the line of `loop`, and the number of actions up to it.
     cycle: Option<(usize, u64)>,
     /// The false `eventually_` function that was last printed.
-    awaited: Option<String>,
+    awaited: Option<Phrase>,
 }
 
 /// The most bytes of a transcript: a node can print far more than it holds.
@@ -145,7 +145,11 @@ impl Writer {
                 continue;
             };
             let payload = self.fields.as_ref().and_then(|_| source::payload(sim, *id));
-            let words = format!("{}sends {}", sender(info.from), payload.unwrap_or(label.short));
+            let words = format!(
+                "{}sends {}",
+                sender(info.from),
+                payload.unwrap_or_else(|| label.short.to_string())
+            );
             let receiver = source::with_role(sim, info.to);
             match sent.iter_mut().find(|(known, _)| *known == words) {
                 Some((_, receivers)) => receivers.push(receiver),
@@ -192,7 +196,7 @@ impl Driver for Writer {
         let _meter = Meter::start(ACTION_WORK_MAX);
         let text = match self.fields {
             Some(_) => source::heading(&self.sim, &action.kind),
-            None => self.sim.describe(&action.kind),
+            None => self.sim.describe(&action.kind).to_string(),
         };
         self.sim.apply(action)?;
         let (step, now_ms, first) = (self.sim.step(), self.sim.now_ms(), self.lines.len());
@@ -324,7 +328,7 @@ pub(crate) fn report_with_causes(scenario: &Scenario) -> (Report, Vec<Cause>, Co
 ///
 /// # Errors
 /// Why the steps cannot be carried out.
-pub fn excerpt(scenario: &Scenario, steps: Range<usize>) -> Result<Vec<String>, String> {
+pub fn excerpt(scenario: &Scenario, steps: Range<usize>) -> Result<Vec<String>, Phrase> {
     let mut sim = scenario.entry().world(scenario.config.clone()).map_err(|it| it.to_string())?;
     let play = |driver: &mut dyn Driver, steps: Range<usize>| {
         let mut steps = scenario.steps.iter().take(steps.end).skip(steps.start);
@@ -377,7 +381,7 @@ fn unexpected_violations(scenario: &Scenario, sim: &World) -> Vec<(&'static str,
 ///
 /// # Errors
 /// Why the scenario cannot be played.
-pub fn play(scenario: &Scenario, actions: u32) -> Result<u64, String> {
+pub fn play(scenario: &Scenario, actions: u32) -> Result<u64, Phrase> {
     let entry = scenario.entry();
     let mut sim = entry.world(scenario.config.clone()).map_err(|error| error.to_string())?;
     for step in &scenario.steps {

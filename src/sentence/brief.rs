@@ -17,8 +17,7 @@ impl WordedStep<'_> {
         let (transition, marked) = (self.transition, sentence.marked.as_ref());
         let Some(step) = &self.step else { return marked.map(shortened) };
         let last = transition.after.last();
-        let is_refused = matches!(step.event, Event::Command(..))
-            && (last.refusal.is_some() || last.refused.is_some());
+        let is_refused = matches!(step.event, Event::Command(..)) && last.refused.is_some();
         // The marked part of a rejection is its reason, which makes no sense alone.
         let own = match self.wording.as_ref().map(|it| &it.form) {
             Some(Form::Says(_)) => None,
@@ -49,26 +48,26 @@ impl Transition<'_> {
 }
 
 fn fits(text: &Phrase) -> bool {
-    text.to_text().chars().count() <= CHARS_MAX
+    text.as_str().chars().count() <= CHARS_MAX
 }
 
 /// The short form of a clause. A clause that only names a field gives way to the new value of a part.
 fn with_values(transition: Transition<'_>, node: NodeId, clause: &Phrase) -> Phrase {
-    let Phrase::Sentence { template: "updates “{0}”" | "updates “{0}” ({1})", values } = clause
+    let (Some("updates “{0}”" | "updates “{0}” ({1})"), values) =
+        (clause.template(), clause.values())
     else {
         return shortened(clause);
     };
-    let part = effects::changed_parts(transition, node, &values[0].to_text()).pop();
+    let part = effects::changed_parts(transition, node, values[0].as_str()).pop();
     let part = part.map(|it| Phrase::Plain(format!("{} {}", it.path, it.assignment())));
     part.filter(fits).unwrap_or_else(|| phrase!("updates “{0}”", values[0]))
 }
 
 /// A clause without its circumstances and reasons. Each short form must follow from the long one.
 fn shortened(clause: &Phrase) -> Phrase {
-    let Phrase::Sentence { template, values } = clause else { return clause.clone() };
-    match (*template, &values[..]) {
-        ("now has {0}", [Phrase::Sentence { template: "{0} and {1}", values }]) => {
-            values[0].clone()
+    match (clause.template().unwrap_or_default(), clause.values()) {
+        ("now has {0}", [both]) if both.template() == Some("{0} and {1}") => {
+            both.values()[0].clone()
         }
         (
             "now has {0}" | "now has “{0}”" | "is now “{0}”" | "changes its status to “{0}”",

@@ -35,10 +35,12 @@ pub(crate) fn differences(old: &Picture, new: &Picture, node: NodeId) -> Vec<Dif
 }
 
 /// A tile's activity as it is drawn: without a role that the node's name already gives.
-fn shown_status(tile: &Tile) -> &str {
-    let shown = tile.status.first().map_or("", String::as_str);
+fn shown_status(tile: &Tile) -> Phrase {
+    let shown = tile.status.first().cloned().unwrap_or_default();
     match &tile.activity {
-        Some(activity) if shown.is_empty() || !activity.ends_with(shown) => activity,
+        Some(activity) if shown.is_empty() || !activity.as_str().ends_with(shown.as_str()) => {
+            activity.clone()
+        }
         _ => shown,
     }
 }
@@ -103,11 +105,14 @@ impl Differences {
                 || old.rows.iter().filter(|it| subject(it) == subject(row) && !is_in(new, it));
             let former =
                 changed().find(|it| it.version == row.version).or_else(|| changed().next());
-            let is_replaced =
-                |it: &&Row| !is_in(new, it) && !it.text.contains('=') && !row.text.contains('=');
+            let is_replaced = |it: &&Row| {
+                !is_in(new, it)
+                    && !it.text.as_str().contains('=')
+                    && !row.text.as_str().contains('=')
+            };
             let former = former.or(old.rows.get(index).filter(is_replaced));
             let clause = Some(match row.note.is_empty() {
-                true if row.text.contains(" = ") => phrase!("now has {0}", row.text),
+                true if row.text.as_str().contains(" = ") => phrase!("now has {0}", row.text),
                 true => phrase!("now has “{0}”", row.text),
                 false => phrase!("now has “{0}” ({1})", row.text, row.note),
             });
@@ -116,11 +121,11 @@ impl Differences {
                 |it: &Row| subject(it) == subject(row) && it.version != row.version;
             let lists_versions = new.rows.iter().any(is_other_version);
             let (old, new) = match former.filter(|it| it.state != CellState::Missing) {
-                None if new.style != TableStyle::Remarks => ("", &*row.note),
-                None => ("", &*row.text),
-                Some(it) if lists_versions && it.version != row.version => ("", &*row.text),
-                Some(it) if it.text != row.text => (&*it.text, &*row.text),
-                Some(it) if it.note != row.note => (&*it.note, &*row.note),
+                None if new.style != TableStyle::Remarks => ("", row.note.as_str()),
+                None => ("", row.text.as_str()),
+                Some(it) if lists_versions && it.version != row.version => ("", row.text.as_str()),
+                Some(it) if it.text != row.text => (it.text.as_str(), row.text.as_str()),
+                Some(it) if it.note != row.note => (it.note.as_str(), row.note.as_str()),
                 Some(it) => (&*it.version, &*row.version),
             };
             let (old, new) = match (old.split_once(" = "), new.split_once(" = ")) {
@@ -129,15 +134,21 @@ impl Differences {
             };
             if !new.is_empty() {
                 let (id, name) = (row.id.clone(), subject(row).to_owned());
-                self.0.push(Difference { id, old: old.said(), new: new.said(), name, clause });
+                self.0.push(Difference {
+                    id,
+                    old: part_of(former, old),
+                    new: part_of(Some(row), new),
+                    name,
+                    clause,
+                });
             }
         }
     }
 
     fn log(&mut self, old: &Log, new: &Log) {
         let is_held = |it: &&Entry| !matches!(it.state, CellState::Missing | CellState::Gone);
-        let count = |log: &Log, text: &str| {
-            log.entries.iter().filter(is_held).filter(|it| it.text == text).count()
+        let count = |log: &Log, text: &Phrase| {
+            log.entries.iter().filter(is_held).filter(|it| it.text == *text).count()
         };
         for entry in new
             .entries
@@ -161,7 +172,7 @@ impl Differences {
             if former.is_none_or(|it| it.text != entry.text) && !entry.text.is_empty() {
                 self.0.push(Difference {
                     id: entry.id.clone(),
-                    old: replaced.map_or("", |it| &it.text).said(),
+                    old: replaced.map(|it| it.text.clone()).unwrap_or_default(),
                     new: entry.text.said(),
                     name: entry.first.saturating_sub(new.offset).to_string(),
                     clause: Some(phrase!("stores “{0}”", entry.text)),
@@ -176,7 +187,7 @@ impl Differences {
         if let Some(is) = is {
             self.add(
                 &new.id,
-                &was.map_or("", |it| &it.text),
+                &was.map(|it| it.text.clone()).unwrap_or_default(),
                 &is.text,
                 Some(phrase!("goes on to “{0}”", is.text)),
             );
@@ -196,5 +207,17 @@ impl Differences {
 
 /// The name in a row such as `x = 1` or `T1: prepared`, or else the whole text.
 fn subject(row: &Row) -> &str {
-    row.text.split(['=', ':']).next().unwrap_or_default().trim_end()
+    row.text.as_str().split(['=', ':']).next().unwrap_or_default().trim_end()
+}
+
+/// A piece of a row's text or note, as the phrase that made it.
+fn part_of(row: Option<&Row>, piece: &str) -> Phrase {
+    match row {
+        Some(row) if row.note == piece => row.note.clone(),
+        Some(row) if row.text.as_str().ends_with(&[" = ", piece].concat()) => {
+            row.text.excerpt(piece)
+        }
+        Some(row) => row.text.part(piece),
+        None => piece.into(),
+    }
 }

@@ -67,11 +67,11 @@ pub(super) fn changes(transition: Transition<'_>, node: NodeId) -> Vec<Phrase> {
     }
     found.truncate(2);
     match &found[..] {
-        [
-            Phrase::Sentence { template: "now has {0}", values: first },
-            Phrase::Sentence { template: "now has {0}", values: second },
-        ] => {
-            vec![phrase!("now has {0}", listed(first.iter().chain(second).cloned()))]
+        [first, second] if found.iter().all(|it| it.template() == Some("now has {0}")) => {
+            vec![phrase!(
+                "now has {0}",
+                listed(first.values().iter().chain(second.values()).cloned())
+            )]
         }
         _ => found.into_iter().rev().collect(),
     }
@@ -89,7 +89,7 @@ fn in_figure(transition: Transition<'_>, node: NodeId, view: &NodeView) -> Vec<P
     let clause = |difference: Difference| {
         let mut fields = view.durable.iter().chain(&view.volatile);
         match fields.find(|it| it.name == difference.name && after.config().is_design()) {
-            Some(field) if !difference.clause.as_ref()?.to_text().contains(&field.value) => {
+            Some(field) if !difference.clause.as_ref()?.as_str().contains(field.value.as_str()) => {
                 Some(field_change(transition, node, field))
             }
             _ => difference.clause,
@@ -122,10 +122,7 @@ fn in_view(
         new.iter().find(|field| !old.contains(field))
     }
     if let Some(field) = changed(&old.data, &new.data).filter(|it| fits(&it.value)) {
-        return Some(phrase!(
-            "now has {0}",
-            quoted(format_args!("{} = {}", field.name, field.value))
-        ));
+        return Some(phrase!("now has {0}", quoted(format!("{} = {}", field.name, field.value))));
     }
     for (old, new) in old.logs.iter().zip(&new.logs) {
         let Some(last) = new.cells.last() else { continue };
@@ -140,8 +137,8 @@ fn in_view(
     Some(field_change(transition, node, field))
 }
 
-fn fits(value: &str) -> bool {
-    (1..=VALUE_CHARS_MAX).contains(&value.chars().count())
+fn fits(value: &Phrase) -> bool {
+    (1..=VALUE_CHARS_MAX).contains(&value.as_str().chars().count())
 }
 
 /// The new value of a field, or else that of a part of it.
@@ -150,7 +147,7 @@ fn field_change(transition: Transition<'_>, node: NodeId, field: &Field) -> Phra
         return phrase!("sets “{0}” to {1}", field.name, field.value);
     }
     // The other parts would not fit into a caption.
-    let parts = changed_parts(transition, node, &field.name);
+    let parts = changed_parts(transition, node, field.name.as_str());
     let shown =
         parts.last().map(ChangedPart::text).filter(|it| it.chars().count() <= PART_CHARS_MAX);
     match shown {

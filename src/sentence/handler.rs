@@ -18,7 +18,7 @@ pub(super) fn sentence(
     wording: &Wording,
 ) -> Sentence {
     let last = transition.after.last();
-    let refusal = last.refusal.clone().or_else(|| last.refused.as_ref().map(Say::said));
+    let refusal = last.refused.clone();
     let sentence =
         match (&wording.form, &refusal.filter(|_| matches!(step.event, Event::Command(..)))) {
             // A protocol's whole sentence would report messages as sent that still wait for the disk.
@@ -124,9 +124,9 @@ fn report(
     };
     let main = &changes[changes.len().saturating_sub(1)..];
     let mut body = compose(changes, false);
-    let reserved = shortage(transition.after, step, wording).map_or(0, |it| it.to_text().len());
+    let reserved = shortage(transition.after, step, wording).map_or(0, |it| it.as_str().len());
     for shown in [changes, main] {
-        if body.to_text().chars().count() + reserved >= CHARS_MAX {
+        if body.as_str().chars().count() + reserved >= CHARS_MAX {
             body = compose(shown, true);
         }
     }

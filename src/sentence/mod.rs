@@ -149,7 +149,7 @@ fn series(clauses: &[Phrase]) -> Phrase {
     match clauses {
         [] | [_] => Phrase::list(clauses),
         [front @ .., last] => {
-            let has_and = |clause: &Phrase| clause.to_text().contains(" and ");
+            let has_and = |clause: &Phrase| clause.as_str().contains(" and ");
             match front.last().is_some_and(has_and) {
                 true => phrase!("{0}, and {1}", Phrase::list(front), *last),
                 // Chinese joins verbs and nouns with different words, so the template differs from a list's.

@@ -115,8 +115,8 @@ pub(super) async fn danger(
     if is_append {
         return Ok(None);
     }
-    let holders =
-        copies(world, write.key).filter(|(_, value)| value.as_deref() == Some(write.value));
+    let holders = copies(world, write.key)
+        .filter(|(_, value)| value.as_ref().is_some_and(|it| *it == **write.value));
     let [(holder, _)] = Vec::from_iter(holders)[..] else { return Ok(None) };
     let mut crashed = world.clone();
     act(&mut crashed, ActionKind::Crash(holder))?;

@@ -5,6 +5,7 @@ use crate::model::action::ActionKind;
 use crate::model::ids::{ClientId, Endpoint, NodeId};
 use crate::model::operation::{Operation, Outcome};
 use crate::world::{Status, World};
+use stdx::Phrase;
 
 /// The most clients whose requests are tried, where clients differ by their place in the network.
 const CLIENTS_MAX: u8 = 6;
@@ -55,7 +56,7 @@ pub(super) fn askers(world: &World) -> impl Iterator<Item = ClientId> {
 }
 
 /// The running nodes that keep a key, each with its value.
-pub(super) fn copies(world: &World, key: &str) -> impl Iterator<Item = (NodeId, Option<String>)> {
+pub(super) fn copies(world: &World, key: &str) -> impl Iterator<Item = (NodeId, Option<Phrase>)> {
     let keepers = nodes_where(world, |node| {
         world.status(node) != Status::Down && world.keeps_copy(node, key)
     });

@@ -23,7 +23,7 @@ fn at_end(text: &str) -> Session {
 fn said_in(session: &mut Session, language: Language) -> String {
     let view =
         std::iter::repeat_with(|| session.situation(language).unwrap()).find(|it| !it.is_pending);
-    Vec::from_iter(view.unwrap().sentences.iter().map(|sentence| sentence.to_text())).join(" ")
+    Vec::from_iter(view.unwrap().sentences.iter().map(|sentence| sentence.as_str())).join(" ")
 }
 
 fn said(text: &str) -> String {

@@ -5,6 +5,7 @@ use std::sync::OnceLock;
 
 use super::{BranchId, ExpectationResult, Timeline};
 use crate::scenario::{Expectation, Step, expect, text};
+use stdx::Phrase;
 
 /// The work that an expectation counts for: one may judge a whole history.
 const EXPECTATION_WORK: u64 = 10_000;
@@ -19,7 +20,7 @@ struct Expected {
     step: usize,
     index: u64,
     expectation: Expectation,
-    failure: OnceLock<Option<String>>,
+    failure: OnceLock<Option<Phrase>>,
 }
 
 impl Expectations {

@@ -1,5 +1,6 @@
 //! A run as a Mermaid sequence diagram.
 
+use stdx::Phrase;
 use stdx::mermaid::Diagram;
 
 use super::{BranchId, Timeline};
@@ -9,11 +10,11 @@ use crate::world::kind_name;
 
 impl Timeline {
     /// The lines of a branch's diagram: an arrow for each message that arrives or is lost, a note for every
-    /// other action. `translate` gets the English text of each note that is shown, in order.
+    /// other action. `translate` gets each note that is shown, in order.
     pub fn mermaid(
         &self,
         branch: BranchId,
-        translate: &mut dyn FnMut(String) -> String,
+        translate: &mut dyn FnMut(Phrase) -> String,
     ) -> Vec<String> {
         let nodes = 0..self.scenario.config.nodes;
         let mut diagram = Diagram::new(nodes.map(|node| NodeId(node).to_string()).collect());
@@ -70,7 +71,8 @@ mod tests {
         let run = open(
             "protocol raft\nnodes 3\ntimeout n1 election\ndeliver n1->n2\ndrop n1->n3\nwait 1\n",
         );
-        let lines = run.mermaid(BranchId(0), &mut |text| text.replace("timeout", "<timer>"));
+        let lines =
+            run.mermaid(BranchId(0), &mut |text| text.as_str().replace("timeout", "<timer>"));
         let rows =
             ["Note over p0,p2: #60;timer#62; n1 election", "p0->>p1: PreVote", "p0--xp2: PreVote"];
         assert_eq!(lines[4..], rows.map(|row| format!("    {row}")));
@@ -82,18 +84,21 @@ mod tests {
             "protocol raft\nnodes 3\nrun 600\ninvoke A put x 1\nrun 600\ninvoke A get x\nduplicate A->*\n",
         );
         let (lines, branch) =
-            (run.mermaid(BranchId(0), &mut |text| text.replace('>', "")), BranchId(0));
+            (run.mermaid(BranchId(0), &mut |text| text.as_str().replace('>', "")), BranchId(0));
         for (line, index) in lines.iter().rev().zip((0..run.length(branch)).rev()).take(2) {
             let said =
                 run.world_at(branch, index).describe(&run.action(branch, index).unwrap().kind);
-            assert!(line.ends_with(&said.replace('>', "").replace('#', "#35;")), "{line}: {said}");
+            assert!(
+                line.ends_with(&said.as_str().replace('>', "").replace('#', "#35;")),
+                "{line}: {said}"
+            );
         }
     }
 
     #[test]
     fn a_long_run_is_cut_and_the_rest_counted() {
-        let lines =
-            open("protocol raft\nnodes 3\nstep 600\n").mermaid(BranchId(0), &mut |text| text);
+        let lines = open("protocol raft\nnodes 3\nstep 600\n")
+            .mermaid(BranchId(0), &mut |text| text.to_string());
         assert_eq!(lines.last().unwrap(), "    Note over p0,p2: … and 100 more");
     }
 }

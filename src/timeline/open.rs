@@ -1,7 +1,6 @@
 //! Opening a scenario: its steps are carried out once, and what they narrate and expect is kept
 //! with the moments it belongs to.
 
-use std::fmt;
 use std::mem::take;
 
 use super::{BranchId, Moment, Timeline};
@@ -10,7 +9,7 @@ use crate::scenario::link::Recorded;
 use crate::scenario::run::{Driver, StepError, Unfolding};
 use crate::scenario::{Scenario, Step, Words};
 use crate::world::{Refusal, SetupError, World};
-use stdx::{phrase, worded};
+use stdx::{Phrase, Say, phrase};
 
 /// Why a scenario cannot be opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,22 +21,24 @@ pub enum OpenError {
         /// The step, from zero.
         step: usize,
         /// The step as it is written.
-        text: String,
+        text: Phrase,
         /// Why.
         error: StepError,
     },
 }
 
-impl fmt::Display for OpenError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl Say for OpenError {
+    fn said(&self) -> Phrase {
         match self {
-            OpenError::Setup(error) => error.fmt(f),
+            OpenError::Setup(error) => error.said(),
             OpenError::Step { step, text, error } => {
-                f.write_str(&worded!("step {0} (`{1}`): {2}", step + 1, text, error))
+                phrase!("step {0} (`{1}`): {2}", step + 1, text, error)
             }
         }
     }
 }
+
+stdx::printed_as_said!(OpenError);
 
 impl std::error::Error for OpenError {}
 
@@ -49,9 +50,9 @@ pub struct ExpectationResult {
     /// After how many actions.
     pub index: u64,
     /// The expectation as it is written.
-    pub text: String,
+    pub text: Phrase,
     /// The fact in its place; `None` where it was met.
-    pub failure: Option<String>,
+    pub failure: Option<Phrase>,
 }
 
 /// Narration and the moment it begins at.
@@ -92,7 +93,7 @@ impl Timeline {
     pub fn open_recorded(
         scenario: Scenario,
         recorded: &Recorded,
-    ) -> Result<(Self, Option<String>), OpenError> {
+    ) -> Result<(Self, Option<Phrase>), OpenError> {
         let mut timeline = Self::begin(scenario)?;
         timeline.take_notes_for(recorded);
         timeline.unfold(u64::MAX)?;
@@ -101,7 +102,7 @@ impl Timeline {
     }
 
     /// As [`Timeline::divergence`], from what was noted while the run was opened; nothing if that was cut.
-    pub(crate) fn noted_difference(&mut self, recorded: &Recorded) -> Option<String> {
+    pub(crate) fn noted_difference(&mut self, recorded: &Recorded) -> Option<Phrase> {
         let Digest { digests, last, .. } = self.digest.take()?;
         let (actions, fingerprint) = last?;
         difference(&Recorded { actions, fingerprint, digests }, recorded)
@@ -220,7 +221,7 @@ impl Timeline {
 
     /// Compares the run with the recording in its link; returns a sentence that says
     /// where it first differs, where it does.
-    pub fn divergence(&self, recorded: &Recorded) -> Option<String> {
+    pub fn divergence(&self, recorded: &Recorded) -> Option<Phrase> {
         let branch = BranchId(0);
         let actions = self.length(branch);
         let replayed = Recorded {
@@ -285,7 +286,7 @@ impl Digest {
 }
 
 /// A sentence that says where a replayed run first differs from the recorded one, where it does.
-fn difference(replayed: &Recorded, recorded: &Recorded) -> Option<String> {
+fn difference(replayed: &Recorded, recorded: &Recorded) -> Option<Phrase> {
     let end = replayed.actions;
     if end == recorded.actions && replayed.fingerprint == recorded.fingerprint {
         return None;
@@ -302,15 +303,12 @@ fn difference(replayed: &Recorded, recorded: &Recorded) -> Option<String> {
     } else {
         phrase!("between actions {0} and {1}", first, last)
     };
-    Some(
-        phrase!(
-            "This run differs from the one that the link was made from, first {0} of {1}: the \
+    Some(phrase!(
+        "This run differs from the one that the link was made from, first {0} of {1}: the \
          playground has changed since.",
-            place,
-            recorded.actions
-        )
-        .english(),
-    )
+        place,
+        recorded.actions
+    ))
 }
 
 /// The most digests a link carries: more would make it long, and a few already say where.

@@ -7,6 +7,7 @@ use crate::model::ids::{RuleId, RuleSet};
 use crate::scenario::run::{self, Driver, matching, selector_of, verb_on};
 use crate::scenario::{MessageVerb, Pace, Scenario, Selector, Step};
 use crate::world::{Refusal, World};
+use stdx::{Phrase, Say};
 
 /// The most actions that are played to learn from where on a rule keeps a promise.
 const ACTIONS_TRIED_MAX: u64 = 200_000;
@@ -183,19 +184,19 @@ impl Timeline {
     ///
     /// # Errors
     /// The scenario cannot be run, it begins in another way, or a bound is reached.
-    pub fn branch_like(&mut self, other: Scenario, from: u64) -> Result<(), String> {
-        let other = Timeline::open(other).map_err(|error| error.to_string())?;
+    pub fn branch_like(&mut self, other: Scenario, from: u64) -> Result<(), Phrase> {
+        let other = Timeline::open(other).map_err(|error| error.said())?;
         let fork = self.world_at(self.cursor.branch, from);
         if fork.fingerprint() != other.world_at(BranchId(0), from).fingerprint() {
-            return Err("the run has changed".to_owned());
+            return Err("the run has changed".into());
         }
         self.seek(self.cursor.branch, from);
         // An escape may be the run without its last steps.
-        self.start_branch().map_err(|refusal| refusal.to_string())?;
+        self.start_branch().map_err(|refusal| refusal.said())?;
         let mut actions = (from..).map_while(|index| other.action(BranchId(0), index));
         let result = actions.try_for_each(|action| self.act(action));
         self.seek(self.cursor.branch, from);
-        result.map_err(|refusal| refusal.to_string())
+        result.map_err(|refusal| refusal.said())
     }
 
     /// The actions, counted from one, that crashed or woke a node.

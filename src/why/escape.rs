@@ -9,7 +9,7 @@ use crate::sentence::Transition;
 use crate::timeline::{BranchId, Moment, Timeline};
 use crate::world::{Schedule, World};
 use stdx::stable_hash::hash_of;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// The lengths of the random detours after which the run goes on as before, and the tries of each.
 const DETOURS: [(u64, u32); 6] = [(1, 32), (2, 24), (4, 16), (8, 16), (20, 16), (60, 16)];
@@ -203,7 +203,7 @@ fn told(run: &Timeline, from: u64, step: u64, candidate: &Candidate) -> Option<E
     });
     let changed = difference.as_ref().map_or(from + 1, |(_, (own, _))| own.step);
     let change = match difference {
-        Some((_, (own, Some(other)))) if own.text == other.text => worded!(
+        Some((_, (own, Some(other)))) if own.text == other.text => phrase!(
             "Step {0} happens at {1} ms instead of {2} ms: {3}.",
             changed,
             other.at_ms,
@@ -214,30 +214,30 @@ fn told(run: &Timeline, from: u64, step: u64, candidate: &Candidate) -> Option<E
         Some((place, (own, Some(other))))
             if !candidate.is_omission || place > 0 || own.kind == other.kind =>
         {
-            worded!("In place of step {0}, {1}.", changed, other.text)
+            phrase!("In place of step {0}, {1}.", changed, other.text)
         }
         Some((_, (own, _))) => match own.kind {
             ActionKind::Deliver(_) | ActionKind::Fire { .. } => {
-                worded!("Step {0} is postponed: {1}.", changed, own.text)
+                phrase!("Step {0} is postponed: {1}.", changed, own.text)
             }
-            _ => worded!("Step {0} is left out: {1}.", changed, own.text),
+            _ => phrase!("Step {0} is left out: {1}.", changed, own.text),
         },
         None if run.loop_of(BranchId(0)).is_some() => {
-            "The run leaves its loop after one round.".to_owned()
+            "The run leaves its loop after one round.".into()
         }
-        None => worded!("The timing differs from step {0} on.", changed),
+        None => phrase!("The timing differs from step {0} on.", changed),
     };
     let escaped = CHECKS - candidate.failed;
-    let mut summary = worded!(
+    let mut summary = phrase!(
         "{0} This run escapes, and so do {1} of {2|future|futures} after it.",
         change,
         escaped,
         CHECKS
     );
     if changed < step {
-        summary = worded!("No escape was found as late as step {0}. {1}", step, summary);
+        summary = phrase!("No escape was found as late as step {0}. {1}", step, summary);
     }
-    Some(Escape { from: from as u32, summary, text: text::print(&timeline.export(end)) })
+    Some(Escape { from: from as u32, summary, text: text::print(&timeline.export(end)).into() })
 }
 
 /// A step in words.
@@ -245,7 +245,7 @@ struct Sentence {
     step: u64,
     at_ms: u64,
     kind: ActionKind,
-    text: String,
+    text: Phrase,
 }
 
 /// The steps after `from`, without waits and choices.
@@ -254,9 +254,8 @@ fn sentences(timeline: &Timeline, from: u64) -> impl Iterator<Item = Sentence> {
     (from..).map_while(|index| timeline.action(BranchId(0), index)).filter_map(move |action| {
         let before = replay.world.clone();
         replay.record(0, action).filter(|_| action.kind != ActionKind::Wait)?;
-        let text = Transition { before: &before, action: &action.kind, after: &replay.world }
-            .event()
-            .english();
+        let text =
+            Transition { before: &before, action: &action.kind, after: &replay.world }.event();
         let (step, at_ms) = (replay.world.step(), replay.world.now_ms());
         Some(Sentence { step, at_ms, kind: action.kind.clone(), text })
     })

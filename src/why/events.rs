@@ -13,7 +13,7 @@ use crate::timeline::{BranchId, Timeline};
 use crate::world::bounds::ACTION_WORK_MAX;
 use crate::world::{Envelope, Status, World, kind_name};
 use stdx::meter::Meter;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// The last steps of a run get labels and whole sentences. Earlier ones are drawn too close together.
 const LABELLED_STEPS: u64 = 500;
@@ -81,15 +81,14 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: Vec<u32>) -> Event
             let sentence = worded.sentence();
             (with_choices(&sentence, &after), label(&world, kind, &worded, &sentence))
         } else {
-            (transition.event().english(), String::new())
+            (transition.event(), Phrase::default())
         };
-        let other =
-            |node: NodeId| (node.index(), transition.brief_at(node).unwrap_or_default().english());
+        let other = |node: NodeId| (node.index(), transition.brief_at(node).unwrap_or_default());
         events.steps.push(Event {
             lane: actor.map(lane),
             text: match kind {
                 ActionKind::Loop if u64::from(step) == length => {
-                    "nothing more has to happen".to_owned()
+                    "nothing more has to happen".into()
                 }
                 _ => text,
             },
@@ -121,13 +120,15 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: Vec<u32>) -> Event
 }
 
 /// The sentence of a step, with the outcomes that the run has set. A caption omits them if it gets too long.
-fn with_choices(sentence: &Sentence, after: &World) -> String {
-    let (text, choices) = (sentence.body.english(), after.choices());
-    let named = crate::sentence::choice(after).map(|clause| clause.english());
-    if choices.iter().all(|it| it.is_drawn) || named.is_some_and(|clause| text.contains(&clause)) {
+fn with_choices(sentence: &Sentence, after: &World) -> Phrase {
+    let (text, choices) = (sentence.body.clone(), after.choices());
+    let named = crate::sentence::choice(after);
+    if choices.iter().all(|it| it.is_drawn)
+        || named.is_some_and(|clause| text.as_str().contains(clause.as_str()))
+    {
         return text;
     }
-    worded!(
+    phrase!(
         "{0} (choices: {1})",
         text,
         Vec::from_iter(choices.iter().map(|it| &*it.value)).join(", ")
@@ -170,15 +171,15 @@ fn label(
     kind: &ActionKind,
     worded: &WordedStep<'_>,
     sentence: &Sentence,
-) -> String {
+) -> Phrase {
     match kind {
-        ActionKind::Invoke { operation, .. } => operation.to_string(),
-        ActionKind::Crash(_) => "crashed".to_owned(),
-        ActionKind::Pause(_) => "paused".to_owned(),
-        ActionKind::Restart(_) => "restarted".to_owned(),
-        ActionKind::Duplicate(_) => "duplicated".to_owned(),
+        ActionKind::Invoke { operation, .. } => operation.said(),
+        ActionKind::Crash(_) => "crashed".into(),
+        ActionKind::Pause(_) => "paused".into(),
+        ActionKind::Restart(_) => "restarted".into(),
+        ActionKind::Duplicate(_) => "duplicated".into(),
         _ if is_fault_or_repair(kind) => before.describe(kind),
-        _ => worded.brief(sentence).unwrap_or_default().english(),
+        _ => worded.brief(sentence).unwrap_or_default(),
     }
 }
 
@@ -190,15 +191,15 @@ struct RecentMessage {
     /// The sender, the receiver and the kind.
     key: (Endpoint, Endpoint, u8),
     fields: Vec<Field>,
-    label: String,
+    label: Phrase,
 }
 
 impl RecentMessages {
     /// The label of a message that was sent between two worlds. The stage's label has room only for the first
     /// fields of a design's message, which are often the same in all messages.
-    fn label(&mut self, before: &World, after: &World, envelope: &Envelope) -> String {
+    fn label(&mut self, before: &World, after: &World, envelope: &Envelope) -> Phrase {
         let Some(MessageLabel { short, mut fields }) = after.message_label(envelope.id) else {
-            return String::new();
+            return Phrase::default();
         };
         let Some(kind) = after.protocol_kind(envelope).filter(|_| after.config().is_design())
         else {
@@ -209,7 +210,7 @@ impl RecentMessages {
         let mut earlier = self.0.iter().rev().take(COMPARED_MAX).filter(|it| it.key == key);
         let name = kind_name(after.sheet(), kind);
         let label = match earlier.clone().find(|it| it.fields == fields) {
-            _ if !is_abridged(&short, name, &fields) => short,
+            _ if !is_abridged(short.as_str(), name, &fields) => short,
             // A copy or a retransmission reads like its original.
             Some(original) => original.label.clone(),
             None => {
@@ -228,8 +229,9 @@ impl RecentMessages {
 
 /// True if a label that the source code has not chosen hides a value.
 fn is_abridged(label: &str, kind: &str, fields: &[Field]) -> bool {
-    let is_hidden =
-        |it: &Field| !["none", "yes", "no"].contains(&&*it.value) && !label.contains(&it.value);
+    let is_hidden = |it: &Field| {
+        !["none", "yes", "no"].contains(&it.value.as_str()) && !label.contains(it.value.as_str())
+    };
     match label.strip_prefix(kind) {
         Some("") => fields.iter().any(|it| it.value != "none"),
         Some(rest) if rest.starts_with(": ") => rest.ends_with('…') || fields.iter().any(is_hidden),
@@ -238,7 +240,7 @@ fn is_abridged(label: &str, kind: &str, fields: &[Field]) -> bool {
 }
 
 /// The values that a step has given to the fields of a node.
-fn new_values(before: &World, after: &World, sender: Endpoint) -> Vec<String> {
+fn new_values(before: &World, after: &World, sender: Endpoint) -> Vec<Phrase> {
     let Some(node) = sender.node() else { return Vec::new() };
     let [old, new] = [before, after].map(|world| {
         let view = world.node_in_words(node);
@@ -248,13 +250,13 @@ fn new_values(before: &World, after: &World, sender: Endpoint) -> Vec<String> {
 }
 
 /// A whole message if it has room, or else its new fields, with “…” for the others.
-fn with_news(kind: &str, fields: &[Field], is_new: &dyn Fn(&Field) -> bool) -> String {
+fn with_news(kind: &str, fields: &[Field], is_new: &dyn Fn(&Field) -> bool) -> Phrase {
     let text = |shown: &[&Field]| {
-        let field = |it: &&Field| worded!("{0} {1}", it.name.replace('_', " "), it.value);
-        let rest = if shown.len() < fields.len() { ", …" } else { "" };
-        worded!("{0}: {1}", kind, Vec::from_iter(shown.iter().map(field)).join(", ") + rest)
+        let field = |it: &&Field| Phrase::field(&it.name.as_str().replace('_', " "), &it.value);
+        let rest = (shown.len() < fields.len()).then(|| "…".into());
+        phrase!("{0}: {1}", kind, Phrase::join(shown.iter().map(field).chain(rest).collect(), ", "))
     };
-    let fits = |shown: &[&Field]| text(shown).chars().count() <= brief::CHARS_MAX;
+    let fits = |shown: &[&Field]| text(shown).as_str().chars().count() <= brief::CHARS_MAX;
     let mut shown = Vec::from_iter(fields);
     if !fits(&shown) && fields.iter().any(is_new) {
         shown.retain(|field| is_new(field));

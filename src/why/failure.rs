@@ -13,7 +13,7 @@ use crate::scenario::{Expectation, Step};
 use crate::timeline::Timeline;
 use crate::world::repair::{PROGRESS_MS, progress_ms, repairs};
 use crate::world::{Schedule, Violation, World};
-use stdx::{Phrase, worded};
+use stdx::{Phrase, Say, phrase};
 
 /// A run's last action may come a little before the end of its time.
 pub(super) const STALL_MS: u64 = PROGRESS_MS as u64 * 19 / 20;
@@ -68,10 +68,12 @@ pub(crate) fn violated_goal(timeline: &Timeline) -> Option<language::Handler> {
 
 /// The line and column at which a handler has failed. All assertions share one invariant, as do all errors.
 fn site(violation: &Violation) -> Option<String> {
-    let Phrase::Sentence { template: "{0} failed: {1}.", values } = &violation.said else {
+    let (Some("{0} failed: {1}."), [_, problem]) =
+        (violation.why.template(), violation.why.values())
+    else {
         return None;
     };
-    Some(values[1].english().split_once(':')?.0.to_owned())
+    Some(problem.as_str().split_once(':')?.0.to_owned())
 }
 
 /// The id of a property that may be named by its function.
@@ -99,7 +101,7 @@ pub(super) fn end_of(timeline: &Timeline) -> World {
 
 impl Failure {
     /// The violation of a property, or else the run's first one, with its step.
-    pub fn find(timeline: &Timeline, property: Option<&str>) -> Result<(Failure, u64), String> {
+    pub fn find(timeline: &Timeline, property: Option<&str>) -> Result<(Failure, u64), Phrase> {
         let end = end_of(timeline);
         let invariants = end.sheet().invariants;
         let property = property.map(|name| id_of(name, &end));
@@ -136,10 +138,10 @@ impl Failure {
             }
         };
         let failure = failure.ok_or_else(|| match property {
-            Some(id) => worded!("this run does not violate “{0}”", id),
+            Some(id) => phrase!("this run does not violate “{0}”", id),
             None => {
                 "this run has no violation; expected a failing run, as a sweep or a search finds"
-                    .to_owned()
+                    .into()
             }
         })?;
         // Any early read would violate this model; what went wrong is that the copies do not converge.
@@ -202,19 +204,19 @@ impl Failure {
     }
 
     /// Why the property is false in a world; for liveness, what has not happened yet.
-    pub fn reason(&self, world: &World) -> Option<String> {
+    pub fn reason(&self, world: &World) -> Option<Phrase> {
         match self {
-            Failure::Invariant(..) => Some(self.violation(world)?.said.english()),
+            Failure::Invariant(..) => Some(self.violation(world)?.why.clone()),
             Failure::Model(model) => match judge_run(world, *model) {
-                Ok(Verdict::Violated(violation)) => Some(violation.explanation.to_string()),
+                Ok(Verdict::Violated(violation)) => Some(violation.explanation.said()),
                 _ => None,
             },
             Failure::Liveness { goal: Goal::Property(goal), .. } => world.reason_against(goal),
             Failure::Liveness { goal: Goal::Answer(client, _), .. } => {
-                Some(worded!("Client {0} gets no answer.", client))
+                Some(phrase!("Client {0} gets no answer.", client))
             }
             Failure::Liveness { goal: Goal::Convergence, .. } => {
-                Some(worded!("The copies of {0} stay different.", difference(world)?.key))
+                Some(phrase!("The copies of {0} stay different.", difference(world)?.key))
             }
         }
     }

@@ -10,7 +10,7 @@ use crate::model::ids::{ClientId, NodeId};
 use crate::world::repair::{PROGRESS_MS, repairs};
 use crate::world::{Schedule, World};
 use stdx::stable_hash::{Purpose, draw};
-use stdx::{phrase, worded};
+use stdx::{Phrase, phrase};
 
 /// The fewest steps that a future gets to reach a violation.
 const STEPS_MIN: u64 = 60;
@@ -49,42 +49,42 @@ pub(super) struct Futures {
 
 impl Futures {
     /// The fault model in words. Futures repeat the run's inputs after the step `repeats_after`.
-    pub fn fault_model(&self, repeats_after: Option<u32>, is_design: bool) -> String {
+    pub fn fault_model(&self, repeats_after: Option<u32>, is_design: bool) -> Phrase {
         let order = match self.schedule {
             Schedule::Random => "Messages and timers in random order",
             Schedule::ByTime => "Random delays, timers on time",
         };
         let inputs = match is_design {
-            true => phrase!("this run’s later faults and requests").english(),
-            false => phrase!("this run’s later faults").english(),
+            true => phrase!("this run’s later faults and requests"),
+            false => phrase!("this run’s later faults"),
         };
         let order = match repeats_after {
-            None => order.to_owned(),
-            Some(0) => worded!("{0}, first with {1}", order, inputs),
+            None => order.into(),
+            Some(0) => phrase!("{0}, first with {1}", order, inputs),
             Some(step) => {
-                worded!("{0}, first with {1} (those after step {2})", order, inputs, step)
+                phrase!("{0}, first with {1} (those after step {2})", order, inputs, step)
             }
         };
         let (fewest, most) = (self.horizon(self.length), self.horizon(0));
         match self.failure {
             Failure::Liveness { is_repaired: true, .. } if self.schedule == Schedule::ByTime => {
-                worded!(
+                phrase!(
                     "{0}; all faults repaired; up to {1|step|steps} to make progress, more for a long timer",
                     order,
                     most
                 )
             }
             Failure::Liveness { is_repaired: true, .. } => {
-                worded!(
+                phrase!(
                     "{0}; all faults repaired; up to {1|step|steps} to make progress",
                     order,
                     most
                 )
             }
             _ if fewest == most => {
-                worded!("{0}; no new faults, repairs or requests; {1|step|steps} each", order, most)
+                phrase!("{0}; no new faults, repairs or requests; {1|step|steps} each", order, most)
             }
-            _ => worded!(
+            _ => phrase!(
                 "{0}; no new faults, repairs or requests; {1} to {2|step|steps} each",
                 order,
                 fewest,

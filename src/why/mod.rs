@@ -43,7 +43,7 @@ use failure::{Failure, Goal};
 use futures::Futures;
 use reduction::Reduction;
 use run::Run;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// The latest step at which a violation can be explained.
 pub const STEPS_MAX: u64 = 100_000;
@@ -90,15 +90,17 @@ impl Analysis {
         scenario: &Scenario,
         property: Option<&str>,
         options: Options,
-    ) -> Result<Self, String> {
+    ) -> Result<Self, Phrase> {
         if !(1..=FUTURES_MAX).contains(&options.futures) {
-            return Err(format!("expected 1 to {FUTURES_MAX} futures, found {}", options.futures));
+            return Err(
+                format!("expected 1 to {FUTURES_MAX} futures, found {}", options.futures).into()
+            );
         }
-        let open = |scenario| Timeline::open(scenario).map_err(|error| error.to_string());
+        let open = |scenario| Timeline::open(scenario).map_err(|error| error.said());
         let timeline = open(scenario.clone())?;
         let (failure, length) = Failure::find(&timeline, property)?;
         if length > STEPS_MAX {
-            return Err(worded!(
+            return Err(phrase!(
                 "the violation is at step {0}; at most {1} steps can be explained",
                 length,
                 STEPS_MAX

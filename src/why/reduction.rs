@@ -10,7 +10,6 @@ use crate::model::action::{Action, ActionKind};
 use crate::model::ids::{Endpoint, MessageId, RuleId, TimerId};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::world::World;
-use stdx::Phrase;
 use stdx::delta_debugging::Chunks;
 
 /// The entries between two worlds that are kept.
@@ -53,7 +52,7 @@ enum Edit {
 pub(super) struct Reduction {
     futures: Futures,
     /// The sentence of the violation's reason, without its values.
-    template: Option<&'static str>,
+    template: Option<String>,
     /// The start with all rules on, if the run then passes. A reduced run must pass there too.
     control: Option<World>,
     /// The most messages that a full network may lose. Deliveries that are left out could fill it.
@@ -95,7 +94,7 @@ impl Reduction {
 
     /// Accepts only runs that fail for the same reason, and not with all rules on.
     pub fn keeping_the_cause(mut self) -> Self {
-        self.template = self.template_in(&self.best.world);
+        self.template = self.template_in(&self.best.world).map(str::to_owned);
         self.overflow_max = self.best.world.overflow();
         let mut control = self.checkpoints[0].clone();
         for rule in (0..control.sheet().rules.len() as u8).map(RuleId) {
@@ -220,14 +219,14 @@ impl Reduction {
         true
     }
 
-    fn template_in(&self, world: &World) -> Option<&'static str> {
-        match self.futures.failure.violation(world)?.said {
-            // The reason for source code is made from its state, and its form says nothing about the cause.
-            Phrase::Sentence { template, .. } if world.config().source().is_none() => {
-                Some(template)
-            }
-            _ => None,
-        }
+    fn template_in<'w>(&self, world: &'w World) -> Option<&'w str> {
+        // The reason for source code is made from its state, and its form says nothing about the cause.
+        self.futures
+            .failure
+            .violation(world)?
+            .why
+            .template()
+            .filter(|_| world.config().source().is_none())
     }
 
     fn fails(&mut self, world: &World) -> bool {
@@ -238,7 +237,10 @@ impl Reduction {
         );
         !is_unasked
             && world.overflow() <= self.overflow_max
-            && self.template.is_none_or(|template| self.template_in(world) == Some(template))
+            && self
+                .template
+                .as_deref()
+                .is_none_or(|template| self.template_in(world) == Some(template))
             && self.futures.is_violated(world, &mut self.work)
     }
 

@@ -3,6 +3,7 @@
 //! Steps count from one; step 0 is the start of the run. A value at a step describes the state after it.
 
 use serde::Serialize;
+use stdx::Phrase;
 
 /// What is known about a violation so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -34,13 +35,17 @@ pub struct RunReport {
     /// The step of the violation.
     pub length: u32,
     /// Why the property is false there.
-    pub reason: String,
+    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    pub reason: Phrase,
     /// The result in a sentence or two.
-    pub summary: String,
+    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    pub summary: Phrase,
     /// The size of the sample: "400 random futures a step".
-    pub sample: String,
+    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    pub sample: Phrase,
     /// What may happen in a future, and how long it is.
-    pub fault_model: String,
+    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    pub fault_model: Phrase,
     /// The steps that were sampled, in order: all of a short run, some of a long one.
     pub curve: Vec<Share>,
     /// The largest significant rises of the curve, in the order of their steps.
@@ -54,7 +59,8 @@ pub struct RunReport {
     /// For such a run, if it is short, the distances that are known so far, in the order of their steps.
     pub distances: Vec<Distance>,
     /// What may happen in the search for those.
-    pub search_model: String,
+    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    pub search_model: Phrase,
     /// The rules that were off, each at the step where it would have decided.
     pub missing_rules: Vec<MissingRule>,
     #[serde(skip)]
@@ -119,7 +125,8 @@ pub struct Jump {
     /// The share after it.
     pub after: u32,
     /// What happens in it.
-    pub text: String,
+    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    pub text: Phrase,
 }
 
 /// The fewest further steps from one step to the violation.
@@ -146,7 +153,8 @@ pub struct MissingRule {
     /// Its id.
     pub rule: String,
     /// Its statement.
-    pub text: String,
+    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    pub text: Phrase,
 }
 
 /// The events of a run up to its violation.
@@ -179,9 +187,9 @@ pub struct Event {
     /// Its lane; `None` for the network and for waits.
     pub lane: Option<usize>,
     /// What happens, as a clause: "n2 receives prepare 13".
-    pub text: String,
+    pub text: Phrase,
     /// Its effect in a few words, for the lane: "promised 13". It may be empty.
-    pub label: String,
+    pub label: Phrase,
     /// True for a crash, a partition, a lost disk and the like, and for their repairs.
     pub is_fault: bool,
     /// True if its node is crashed or paused afterwards.
@@ -192,7 +200,7 @@ pub struct Event {
     pub(super) changes: Vec<String>,
     /// The other lanes that an action on `everyone` has changed, each with its label.
     #[serde(skip)]
-    pub(super) others: Vec<(usize, String)>,
+    pub(super) others: Vec<(usize, Phrase)>,
 }
 
 impl Event {
@@ -224,7 +232,7 @@ pub struct Message {
     /// True if it was lost.
     pub is_lost: bool,
     /// Its label.
-    pub text: String,
+    pub text: Phrase,
     /// The term or ballot whose colour it has; 0 for none.
     pub period: u64,
 }
@@ -237,7 +245,8 @@ pub struct Escape {
     /// The number of steps that it shares with the failing run.
     pub from: u32,
     /// What is different, in a sentence or two.
-    pub summary: String,
+    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    pub summary: Phrase,
     /// The whole run as a scenario.
     pub text: String,
 }

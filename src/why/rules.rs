@@ -2,7 +2,7 @@
 //! avoids the violation.
 
 use serde::Serialize;
-use stdx::{compact_sort, phrase, worded};
+use stdx::{Phrase, compact_sort, phrase};
 
 use super::failure::{Failure, Goal, end_of};
 use super::futures::{Extent, Futures};
@@ -29,13 +29,13 @@ pub struct Remedy {
     /// The rule's id.
     pub rule: String,
     /// The rule's statement.
-    pub text: String,
+    pub text: Phrase,
     /// The number of steps after which the replay switches the rule on.
     pub from: u32,
     /// The step that the rule would have decided, if the run has such a step.
     pub step: Option<u32>,
     /// The result of the replay, in a sentence or two.
-    pub outcome: String,
+    pub outcome: Phrase,
 }
 
 /// The remedy that can be applied latest, and the rules to report. The timeline is at the violation.
@@ -61,7 +61,7 @@ pub(super) fn examine(
         MissingRule {
             step: step.min(timeline.cursor().index) as u32,
             rule: rule.id.to_owned(),
-            text: rule.text.to_owned(),
+            text: rule.text.into(),
         }
     };
     (remedy, found.into_iter().take(RULES_MAX).map(named).collect())
@@ -194,23 +194,23 @@ impl<'a> Replays<'a> {
             .filter(|step| *step == prevention.from + 1)
             .and_then(|step| self.changed_step(branch, step));
         let result = match failure.is_liveness() {
-            true => phrase!("progress is possible again").english(),
-            false => worded!("“{0}” is not violated", failure.id(world)),
+            true => phrase!("progress is possible again"),
+            false => phrase!("“{0}” is not violated", failure.id(world)),
         };
         Remedy {
             rule: rule.id.to_owned(),
-            text: rule.text.to_owned(),
+            text: rule.text.into(),
             from: prevention.from as u32,
             step: step.map(|step| step as u32),
             outcome: match instead {
-                Some(text) => worded!("With the rule, {0}. In that replay, {1}.", text, result),
-                None => worded!("In a replay with the rule, {0}.", result),
+                Some(text) => phrase!("With the rule, {0}. In that replay, {1}.", text, result),
+                None => phrase!("In a replay with the rule, {0}.", result),
             },
         }
     }
 
     /// A step's sentence in a replay, if it differs. Switching the rule on has made the step one later.
-    fn changed_step(&self, branch: BranchId, step: u64) -> Option<String> {
+    fn changed_step(&self, branch: BranchId, step: u64) -> Option<Phrase> {
         if self.copy.action(branch, step)?.kind != self.original.action(BranchId(0), step - 1)?.kind
         {
             return None;

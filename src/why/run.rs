@@ -15,7 +15,7 @@ use crate::sentence::Transition;
 use crate::timeline::{BranchId, Timeline};
 use crate::world::bounds::ACTION_WORK_MAX;
 use stdx::meter::Meter;
-use stdx::{compact_sort, worded};
+use stdx::{Phrase, compact_sort, phrase};
 
 /// The work of a curve, for each future that a step should get. A long run gets less: its futures are long,
 /// and its reduction says more.
@@ -42,7 +42,7 @@ pub(super) struct Run {
     pub needed: Vec<u32>,
     cause_work: u64,
     missing_rules: Vec<MissingRule>,
-    reason: String,
+    reason: Phrase,
     is_reduced: bool,
 }
 
@@ -164,19 +164,19 @@ impl Run {
     }
 
     /// The answer: the missing rule or else the cause, with its step; and the violation.
-    fn summary(&self) -> String {
+    fn summary(&self) -> Phrase {
         let Futures { failure, length, .. } = &self.futures;
         let property = failure.id(self.timeline.world());
         let violation = |step: Option<u32>| match failure.is_liveness() {
-            true => worded!("There is no progress after step {0}.", length),
+            true => phrase!("There is no progress after step {0}.", length),
             false if step.map(u64::from) == Some(*length) => {
-                worded!("This violates “{0}”.", property)
+                phrase!("This violates “{0}”.", property)
             }
-            false => worded!("“{0}” is violated at step {1}.", property, length),
+            false => phrase!("“{0}” is violated at step {1}.", property, length),
         };
         if let Some(Remedy { rule, step, .. }) = &self.remedy {
             return match *step {
-                Some(step) => worded!(
+                Some(step) => phrase!(
                     "Without the rule “{0}”, at step {1}, {2}. {3}",
                     rule,
                     step,
@@ -184,10 +184,10 @@ impl Run {
                     sentence_of(&self.timeline, BranchId(0), step.into()).unwrap_or_default(),
                     violation(Some(step))
                 ),
-                None => worded!("The rule “{0}” is missing. {1}", rule, violation(None)),
+                None => phrase!("The rule “{0}” is missing. {1}", rule, violation(None)),
             };
         }
-        let headline = self.cause.as_ref().and_then(|it| it.headline(self, &violation(it.step)));
+        let headline = self.cause.as_ref().and_then(|it| it.headline(self, violation(it.step)));
         headline.unwrap_or_else(|| violation(None))
     }
 
@@ -213,14 +213,14 @@ impl Run {
             }
         }
         let (world, Futures { failure, length, .. }) = (self.timeline.world(), &self.futures);
-        let others: Vec<String> = (world.violations().iter().filter(|it| it.step == *length))
+        let others: Vec<Phrase> = (world.violations().iter().filter(|it| it.step == *length))
             .map(|it| world.sheet().invariants[usize::from(it.invariant)].id)
             .filter(|id| *id != failure.id(world) && !failure.is_liveness())
-            .map(|id| worded!("“{0}”", id))
+            .map(|id| phrase!("“{0}”", id))
             .collect();
         if !others.is_empty() {
-            let others = stdx::wording::listed(&others);
-            cause.notes.push(worded!("Step {0} also violates {1}.", length, others));
+            let others = Phrase::list(&others);
+            cause.notes.push(phrase!("Step {0} also violates {1}.", length, others));
         }
         self.cause = Some(cause);
     }
@@ -237,12 +237,12 @@ impl Run {
         let counts = || curve.iter().map(|share| share.futures);
         let sample = match (counts().min().unwrap_or(0), counts().max().unwrap_or(0)) {
             (fewest, most) if fewest < most => {
-                worded!("{0} to {1|random future|random futures} a step", fewest, most)
+                phrase!("{0} to {1|random future|random futures} a step", fewest, most)
             }
             (_, most) if self.futures.length <= DENSE_STEPS_MAX => {
-                worded!("{0|random future|random futures} a step", most)
+                phrase!("{0|random future|random futures} a step", most)
             }
-            (_, most) => worded!(
+            (_, most) => phrase!(
                 "{0|random future|random futures} at each of {1|step|steps}",
                 most,
                 curve.len()
@@ -270,7 +270,7 @@ impl Run {
                 .filter(|_| is_rare)
                 .flat_map(|it| it.known.iter().rev().copied())
                 .collect(),
-            search_model: SEARCH_MODEL.to_owned(),
+            search_model: SEARCH_MODEL.into(),
             missing_rules: self.missing_rules.clone(),
             curve,
         }
@@ -278,10 +278,10 @@ impl Run {
 }
 
 /// The sentence of a step, without its full stop.
-pub(super) fn sentence_of(timeline: &Timeline, branch: BranchId, step: u64) -> Option<String> {
+pub(super) fn sentence_of(timeline: &Timeline, branch: BranchId, step: u64) -> Option<Phrase> {
     let action = &timeline.action(branch, step.checked_sub(1)?)?.kind;
     let before = &timeline.world_at(branch, step - 1);
     let after = &timeline.world_from(before, branch, step);
     let _meter = Meter::start(ACTION_WORK_MAX);
-    Some(Transition { before, action, after }.worded().sentence().body.english())
+    Some(Transition { before, action, after }.worded().sentence().body)
 }

@@ -2,7 +2,7 @@
 
 use consistency::{Model, Verdict};
 use stdx::conclusion::Conclusion;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 use super::failure::{Failure, Goal, STALL_MS, end_of};
 use crate::explore::{ANSWERED, CONVERGED, UNREPAIRED};
@@ -16,8 +16,8 @@ use crate::world::repair::repairs;
 use crate::world::{Schedule, Status, World};
 
 pub(crate) struct ShownViolation {
-    pub property: String,
-    pub reason: String,
+    pub property: Phrase,
+    pub reason: Phrase,
     /// True if the scenario describes this very violation.
     #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "the page has no exit status"))]
     pub is_expected: bool,
@@ -34,12 +34,12 @@ impl ShownViolation {
 
     pub fn conclusion(&self) -> Conclusion {
         Conclusion::violated("counterexample", &self.reason)
-            .with_summary(worded!("The run violates {0}.", self.property))
+            .with_summary(phrase!("The run violates {0}.", self.property))
     }
 
     fn of_guarantee(timeline: &Timeline, end: &World) -> Option<Self> {
         let failure = Failure::first(timeline, end)?;
-        let liveness = |name| worded!("liveness ({0})", name);
+        let liveness = |name| phrase!("liveness ({0})", name);
         let (property, is_expected) = match &failure {
             Failure::Model(model) => return Self::of_model(timeline, end, *model),
             Failure::Liveness { goal: goal @ Goal::Property(function), .. } => {
@@ -55,7 +55,7 @@ impl ShownViolation {
             }
             Failure::Invariant(place, _) => {
                 let expected = Expectation::Invariant(*place, true);
-                (failure.id(end).to_owned(), timeline.expected().any(|(_, it)| *it == expected))
+                (failure.id(end).into(), timeline.expected().any(|(_, it)| *it == expected))
             }
         };
         Some(ShownViolation { property, reason: failure.reason(end)?, is_expected })
@@ -86,18 +86,22 @@ impl ShownViolation {
         let reason = match final_loop {
             Some(_) if !goal.is_lasting() && goal.is_met(end, end.step()) => return None,
             Some((start, last)) if start == last && is_met_later(goal, end) => return None,
-            Some(_) => worded!(
+            Some(_) => phrase!(
                 "{0} is false in the final loop; only a search checks that a loop is fair.",
                 property
             ),
-            None => worded!("{0} stayed false after the faults ended.", property),
+            None => phrase!("{0} stayed false after the faults ended.", property),
         };
-        Some(ShownViolation { property, reason, is_expected: final_loop.is_some() })
+        Some(ShownViolation {
+            property: property.into(),
+            reason,
+            is_expected: final_loop.is_some(),
+        })
     }
 }
 
-fn name_of(model: Model) -> String {
-    worded!("consistency ({0})", model.info().id)
+fn name_of(model: Model) -> Phrase {
+    phrase!("consistency ({0})", model.info().id)
 }
 
 /// The step of each `expect reply`, and the operation that it is about.
@@ -152,7 +156,7 @@ fn failing_function(end: &World) -> Option<ShownViolation> {
                 .then(|| end.lies(node).err())
                 .flatten();
         let of_tolerance = || faults.into_iter().find_map(|fault| end.tolerance(fault, node).err());
-        of_lies.map(|why| why.to_string()).or_else(of_tolerance)
+        of_lies.map(|why| why.said()).or_else(of_tolerance)
     });
-    Some(ShownViolation { property: "no-failure".to_owned(), reason: reason?, is_expected: false })
+    Some(ShownViolation { property: "no-failure".into(), reason: reason?, is_expected: false })
 }

@@ -17,6 +17,7 @@ use crate::model::ids::{ClientId, Endpoint, EndpointSet, MessageId, NodeId, Time
 use crate::model::operation::Operation;
 use crate::protocol::machine::Input;
 use crate::protocol::{Answer, Reply, Request};
+use stdx::Say;
 use stdx::meter::Meter;
 use stdx::stable_hash::{Purpose, draw_between};
 
@@ -340,7 +341,7 @@ impl World {
             && ghost_before == ghost(self)
             && self.last.sent.is_empty();
         if is_same && self.last.refused.is_none() {
-            self.last.refused = Some(Refusal::NothingToDo.to_string());
+            self.last.refused = Some(Refusal::NothingToDo.said());
         }
     }
 

@@ -13,7 +13,7 @@ use crate::protocol::Sheet;
 use crate::protocol::machine::Input;
 use stdx::conclusion::LIMIT;
 use stdx::stable_hash::StableHasher;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// The handlers that have run, and the rules that were off where they would have decided something: a bit
 /// for each, by its place in the descriptor. No part of a state or a fingerprint.
@@ -50,7 +50,7 @@ impl World {
         for violation in self.violations() {
             findings.violation("counterexample", &violation.why);
         }
-        let idle = self.coverage.is_idle().then(|| Coverage::IDLE.to_owned());
+        let idle = self.coverage.is_idle().then(|| Coverage::IDLE.into());
         if let Some(doubt) = self.config.single_run_doubt().or(idle) {
             findings.gap(NOTHING_CHECKED, doubt);
         }
@@ -121,10 +121,10 @@ impl Coverage {
     }
 
     /// A sentence for each limit of the simulator that was reached. No option lifts these limits.
-    pub(crate) fn reached_limits(&self) -> Vec<String> {
+    pub(crate) fn reached_limits(&self) -> Vec<Phrase> {
         let mut limits = Vec::new();
         if self.cutoffs.contains(Cutoff::Network) {
-            limits.push(worded!(
+            limits.push(phrase!(
                 "The simulator lost messages at its limit of {0} in flight, or {1} to one receiver. Send \
                  fewer, or deliver them sooner.",
                 MESSAGES_MAX,
@@ -132,7 +132,7 @@ impl Coverage {
             ));
         }
         if self.cutoffs.contains(Cutoff::Operations) {
-            limits.push(worded!(
+            limits.push(phrase!(
                 "The clients stopped at the simulator's limit of {0} operations. Shorten the run, or slow \
                  the workload down.",
                 OPERATIONS_MAX
@@ -141,7 +141,7 @@ impl Coverage {
         if self.cutoffs.contains(Cutoff::Log) {
             let text =
                 "A log reached the simulator's limit, and took no more requests. Shorten the run.";
-            limits.push(text.to_owned());
+            limits.push(text.into());
         }
         limits
     }
@@ -206,18 +206,18 @@ impl Coverage {
     fn fact_caveat(&self, sheet: &Sheet, config: &Config) -> Option<Caveat> {
         if config.definition.is_none() && sheet.timer("election").is_some() && self.witnessed == 0 {
             let text = "No leader was elected, so the invariants were not tested.";
-            return Some(Caveat::gap("no-election", text.to_owned()));
+            return Some(Caveat::gap("no-election", text.into()));
         }
         config.module()?;
         if sheet.invariants.len() == 1 {
             let text = "The module has no invariant, except that no step may trap.".to_owned();
             let inconclusive = self.idle_handlers(sheet, config).1 == 0;
-            return Some(Caveat { kind: "no-invariant", text, inconclusive });
+            return Some(Caveat { kind: "no-invariant", text: text.into(), inconclusive });
         }
         let idle = sheet.invariants.iter().enumerate().filter(|it| self.lacks_facts(config, it.0));
         let names = idle.map(|(_, invariant)| invariant.id).collect::<Vec<_>>().join(", ");
         let text =
-            || worded!("No node reported a leader or a decision for these invariants: {0}.", names);
+            || phrase!("No node reported a leader or a decision for these invariants: {0}.", names);
         (!names.is_empty()).then(|| Caveat::gap("no-facts", text()))
     }
 
@@ -233,13 +233,11 @@ impl Coverage {
         let names = idle.join(", ");
         if count == 0 && config.code().is_some_and(|code| code.program().start_line().is_none()) {
             let text = "The source code has no handler, so nothing can happen.";
-            caveats.push(Caveat { kind: "handlers", text: text.to_owned(), inconclusive: true });
+            caveats.push(Caveat { kind: "handlers", text: text.into(), inconclusive: true });
         } else if idle.len() == count && count > 0 {
             let text = match config.user_code() {
-                Some(_) => worded!("No handler ran: {0}.", names),
-                None => {
-                    "No handler ran, since no client sent a request and no timer fired.".to_owned()
-                }
+                Some(_) => phrase!("No handler ran: {0}.", names),
+                None => "No handler ran, since no client sent a request and no timer fired.".into(),
             };
             caveats.push(Caveat::gap("handlers", text));
         } else if is_local
@@ -248,15 +246,15 @@ impl Coverage {
             && !sheet.timers.is_empty()
         {
             let text = "Only client requests were handled: no timer fired, and no node heard from another.";
-            caveats.push(Caveat::gap("handlers", text.to_owned()));
+            caveats.push(Caveat::gap("handlers", text.into()));
         } else if !idle.is_empty() && config.scripted().is_none() {
             caveats
-                .push(Caveat::note("handlers", worded!("These handlers never ran: {0}.", names)));
+                .push(Caveat::note("handlers", phrase!("These handlers never ran: {0}.", names)));
         }
         let unused = off.iter().filter(|rule| !self.missed().contains(*rule));
         let unused: Vec<&str> = unused.map(|rule| sheet.rules[usize::from(rule.0)].id).collect();
         if !unused.is_empty() {
-            let text = worded!(
+            let text = phrase!(
                 "These rules are off but never decided anything, so they may still be needed: {0}.",
                 unused.join(", ")
             );
@@ -306,14 +304,14 @@ impl Config {
         if !self.has_only_invariants() {
             let text = "The code also declares liveness or a consistency model, which this list does not \
                         check. Explore does.";
-            caveats.push(Caveat::note("unchecked", text.to_owned()));
+            caveats.push(Caveat::note("unchecked", text.into()));
         }
         caveats
     }
 
     /// Why a run without a violation does not show that the invariants hold, if it does not.
     #[cfg(target_arch = "wasm32")]
-    pub(crate) fn single_run_doubt(&self) -> Option<String> {
+    pub(crate) fn single_run_doubt(&self) -> Option<Phrase> {
         let mut caveats = self.single_run_caveats().into_iter();
         caveats.find(|it| it.inconclusive || it.kind == "no-invariant").map(|it| it.text)
     }
@@ -329,7 +327,7 @@ impl Config {
         let Some(source) = self.source() else { return Vec::new() };
         let (declared, mut caveats) = (&source.declarations, Vec::new());
         if !declared.misnamed.is_empty() {
-            let text = worded!(
+            let text = phrase!(
                 "Nothing calls or reads {0}. An invariant's name begins with always_, a liveness property's \
                  with eventually_, and promises is the name of a consistency model. An action_ has no \
                  inputs.",
@@ -340,7 +338,7 @@ impl Config {
         if let Some(fault) =
             self.code().and_then(|code| code.invalid_declaration(self.nodes, &self.settings))
         {
-            let text = worded!(
+            let text = phrase!(
                 "With these nodes and settings, the declaration in line {0} is invalid, so the source's own \
                  settings decided the cluster and the budget: {1}.",
                 fault.line,
@@ -349,7 +347,7 @@ impl Config {
             caveats.push(Caveat::gap("declarations", text));
         }
         for (line, kind) in self.code().iter().flat_map(|code| code.program().unsent_messages()) {
-            let text = worded!(
+            let text = phrase!(
                 "Line {0} builds the message {1}, which is discarded and never sent. Pass the message to \
                  send or broadcast.",
                 line,
@@ -358,7 +356,7 @@ impl Config {
             caveats.push(Caveat::gap("unsent", text));
         }
         for name in &declared.lasting {
-            let text = worded!(
+            let text = phrase!(
                 "eventually_{0} may become false again. To check that a property stays true, begin the name \
                  with eventually_always_.",
                 name
@@ -366,7 +364,7 @@ impl Config {
             caveats.push(Caveat::note("one-moment", text));
         }
         if !declared.uncalled.is_empty() {
-            let text = worded!("Nothing calls these functions: {0}.", declared.uncalled.join(", "));
+            let text = phrase!("Nothing calls these functions: {0}.", declared.uncalled.join(", "));
             caveats.push(Caveat::note("uncalled", text));
         }
         let mut directives =
@@ -376,7 +374,11 @@ impl Config {
                 .to_owned();
             let has_property = directives
                 .any(|line| matches!(line.split_whitespace().next(), Some("always" | "reach")));
-            caveats.push(Caveat { kind: "directives", text, inconclusive: has_property });
+            caveats.push(Caveat {
+                kind: "directives",
+                text: text.into(),
+                inconclusive: has_property,
+            });
         }
         // The last invariant is `no-failure`, which every source has.
         if source.sheet.invariants.len() == 1 {
@@ -384,7 +386,7 @@ impl Config {
             let Sheet { messages, timers, operations, commands, .. } = source.sheet;
             let handlers = messages.len() + timers.len() + operations.len() + commands.len();
             let inconclusive = handlers == 0 && self.has_only_invariants();
-            caveats.push(Caveat { kind: "no-invariant", text: text.to_owned(), inconclusive });
+            caveats.push(Caveat { kind: "no-invariant", text: text.into(), inconclusive });
         }
         caveats
     }

@@ -5,7 +5,7 @@ use crate::model::action::{ActionForm, ActionKind, Input, Inputs};
 use crate::model::ids::{MessageId, NodeId};
 use crate::model::sites::Sites;
 use crate::protocol::Sheet;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// The line of an action in a scenario. `message` stands for the message that it is about, if there is one.
 pub(crate) fn action_line(
@@ -13,44 +13,42 @@ pub(crate) fn action_line(
     sites: &Sites,
     form: &ActionForm,
     inputs: &Inputs,
-    message: &str,
-) -> String {
+    message: impl Say,
+) -> Phrase {
     let value = |input: &Input| match input {
-        Input::message => message.to_owned(),
-        Input::by_ms => inputs.by_ms.to_string(),
-        Input::node => inputs.node.to_string(),
+        Input::message => message.said(),
+        Input::by_ms => inputs.by_ms.said(),
+        Input::node => inputs.node.said(),
         Input::timer => {
             let timer = sheet.timers.get(usize::from(inputs.timer.0));
-            timer.map_or("?", |timer| timer.name).to_owned()
+            timer.map_or("?", |timer| timer.name).into()
         }
-        Input::from => sites.names(*inputs.from).join(" "),
-        Input::to => sites.names(*inputs.to).join(" "),
-        Input::rate_permille => inputs.rate_permille.to_string(),
-        Input::ahead_ms => inputs.ahead_ms.to_string(),
+        Input::from => sites.names(*inputs.from).join(" ").into(),
+        Input::to => sites.names(*inputs.to).join(" ").into(),
+        Input::rate_permille => inputs.rate_permille.said(),
+        Input::ahead_ms => inputs.ahead_ms.said(),
         Input::rule => {
             let rule = sheet.rules.get(usize::from(inputs.rule.0));
-            rule.map_or("?", |rule| rule.id).to_owned()
+            rule.map_or("?", |rule| rule.id).into()
         }
-        Input::on => if inputs.on { "on" } else { "off" }.to_owned(),
-        Input::client => inputs.client.to_string(),
-        Input::asked => inputs.asked.map_or(String::new(), |node| node.to_string()),
-        Input::operation => inputs.operation.to_string(),
+        Input::on => if inputs.on { "on" } else { "off" }.into(),
+        Input::client => inputs.client.said(),
+        Input::asked => inputs.asked.map_or(Phrase::default(), |node| node.said()),
+        Input::operation => inputs.operation.said(),
         Input::command => {
             let command = sheet.commands.get(usize::from(inputs.command));
-            command.map_or("?", |command| command.name).to_owned()
+            command.map_or("?", |command| command.name).into()
         }
-        Input::argument => inputs.argument.to_string(),
-        Input::outcome => inputs.outcome.to_string(),
-        Input::site => {
-            sites.get(usize::from(inputs.site)).map_or("?", |site| &site.name).to_owned()
-        }
-        Input::claim => inputs.claim.to_string(),
+        Input::argument => inputs.argument.said(),
+        Input::outcome => inputs.outcome.said(),
+        Input::site => sites.get(usize::from(inputs.site)).map_or("?", |site| &site.name).into(),
+        Input::claim => inputs.claim.said(),
     };
     let (mut template, mut values) = (String::new(), Vec::new());
     for word in form.line.split(' ') {
         let input = form.inputs.iter().find(|input| input.name() == word);
         let said = input.map(value);
-        if said.as_deref() == Some("") {
+        if said.as_ref().is_some_and(Phrase::is_empty) {
             continue;
         }
         if !template.is_empty() {
@@ -67,12 +65,12 @@ pub(crate) fn action_line(
             None => template.push_str(word),
         }
     }
-    stdx::wording::filled(&template, values)
+    Phrase::filled(template.into(), values)
 }
 
 impl World {
     /// An action in one line, in the words of scenarios. Call it before the action is applied.
-    pub fn describe(&self, kind: &ActionKind) -> String {
+    pub fn describe(&self, kind: &ActionKind) -> Phrase {
         let (form, mut inputs) = (kind.form(), kind.inputs());
         if form.inputs.contains(&Input::asked) && inputs.asked.is_none() {
             let client = self.client(inputs.client);
@@ -80,18 +78,18 @@ impl World {
         }
         let message = match form.inputs.contains(&Input::message) {
             true => self.message_line(inputs.message),
-            false => String::new(),
+            false => Phrase::default(),
         };
         action_line(self.sheet(), self.sites(), form, &inputs, &message)
     }
 
-    fn message_line(&self, id: MessageId) -> String {
+    fn message_line(&self, id: MessageId) -> Phrase {
         match (self.message(id), self.message_label(id)) {
             (Some(info), Some(label)) => {
                 let kind = kind_name(self.sheet(), info.kind);
-                worded!("{0}->{1} {2} ({3})", info.from, info.to, kind, label.detail())
+                phrase!("{0}->{1} {2} ({3})", info.from, info.to, kind, label.detail())
             }
-            _ => "a message that is gone".to_owned(),
+            _ => "a message that is gone".into(),
         }
     }
 

@@ -16,7 +16,7 @@ use crate::protocol::source_code::{ChangedPart, Notation, SourceCode};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::{ChoiceMade, Fault};
 use stdx::meter::Meter;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 impl Config {
     /// The name of a message kind or a field, which source code may have renamed.
@@ -25,11 +25,11 @@ impl Config {
     }
 
     /// Why source code refuses this number of nodes or these settings.
-    pub(crate) fn source_refusal(&self) -> Option<String> {
+    pub(crate) fn source_refusal(&self) -> Option<Phrase> {
         if let Some(runs) = self.scripted() {
             let Fault { line, column, message } =
                 runs.get(*self.settings.first()? as usize)?.as_ref().err()?;
-            return Some(worded!(
+            return Some(phrase!(
                 "at this level, line {0}, column {1} of the SQL: {2}",
                 line,
                 column,
@@ -221,7 +221,7 @@ impl World {
     }
 
     /// How much of a fault the protocol claims to tolerate at a node now.
-    pub(crate) fn tolerance(&self, fault: FaultKind, node: NodeId) -> Result<Tolerance, String> {
+    pub(crate) fn tolerance(&self, fault: FaultKind, node: NodeId) -> Result<Tolerance, Phrase> {
         let (_meter, members) = (Meter::start(super::bounds::ACTION_WORK_MAX), self.members());
         let cluster = self.cluster(&members, &[], &[]);
         match self.config.code() {
@@ -231,7 +231,7 @@ impl World {
     }
 
     /// Why a property of source code is false now.
-    pub(crate) fn reason_against(&self, property: &Handler) -> Option<String> {
+    pub(crate) fn reason_against(&self, property: &Handler) -> Option<Phrase> {
         self.config.code()?.reason(property, self.cluster(&self.members(), &[], &[]))
     }
 

@@ -14,12 +14,11 @@ use super::ruled::kept;
 use super::{Violation, World};
 use crate::model::cutoff::Cutoff;
 use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId};
-use crate::protocol::Opaque;
 use crate::protocol::choice::Oracle;
 use crate::protocol::cluster::ClusterState;
 use crate::protocol::draws::Draws;
 use crate::protocol::machine::Input;
-use crate::protocol::{Chance, Effects, Execution, Reply, Surroundings, TimerChange};
+use crate::protocol::{Chance, Effects, Execution, Opaque, Reply, Surroundings, TimerChange};
 use stdx::Phrase;
 use stdx::stable_hash::{Purpose, StableHasher, draw, draw_between};
 
@@ -133,8 +132,7 @@ impl World {
         self.coverage.cutoffs.add(effects.cutoffs);
         effects.applied = Default::default();
         effects.missed = Default::default();
-        self.last.refusal = effects.refused.take();
-        self.last.refused = self.last.refusal.as_ref().map(Phrase::english);
+        self.last.refused = effects.refused.take();
         if !effects.timers.is_empty() {
             effects.longest_armed = None;
             for change in effects.timers.drain(..) {
@@ -306,11 +304,10 @@ impl World {
         let known = self.violations.iter().filter(|violation| violation.invariant < 64);
         let unexplained = known.fold(0, |bits, violation| bits | 1 << violation.invariant);
         let (step, at_ms, violations) = (self.step, self.now_ms, &mut self.violations);
-        let mut report = |invariant: u8, said: Phrase| {
+        let mut report = |invariant: u8, why: Phrase| {
             // The first reason is the one to explain; later ones follow from it.
             if violations.iter().all(|violation| violation.invariant != invariant) {
-                let why = said.english();
-                violations.push(Violation { invariant, step, at_ms, why, said });
+                violations.push(Violation { invariant, step, at_ms, why });
             }
         };
         let (nodes, clients, machine) = (&self.nodes, &self.clients, self.machine);

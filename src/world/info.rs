@@ -1,7 +1,6 @@
 //! Facts that a world tells about itself to whoever draws it, chooses from it or checks it.
 
 use std::any::Any;
-use std::fmt;
 
 use serde::Serialize;
 
@@ -15,7 +14,7 @@ use crate::model::view::{Field, Formula, MessageLabel, Meter, NodeView, WholeLog
 use crate::protocol::cluster::ClusterState;
 use crate::protocol::{Answer, Definition, Sheet};
 use consistency::Model;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// The kind of a client's request, beside the kinds of [`Sheet::messages`].
 pub const REQUEST_KIND: u8 = 200;
@@ -48,25 +47,27 @@ pub enum SetupError {
         /// The owner of the disk.
         node: NodeId,
         /// The words that were expected.
-        expected: String,
+        expected: Phrase,
     },
     /// The protocol cannot run so, and why.
-    Refused(String),
+    Refused(Phrase),
     /// The protocol's code has not been loaded yet.
     NotLoaded(&'static str),
 }
 
-impl fmt::Display for SetupError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl Say for SetupError {
+    fn said(&self) -> Phrase {
         match self {
             SetupError::Disk { node, expected } => {
-                f.write_str(&worded!("the disk of {0}: expected {1}", node, expected))
+                phrase!("the disk of {0}: expected {1}", node, expected)
             }
-            SetupError::Refused(reason) => f.write_str(reason),
-            SetupError::NotLoaded(id) => write!(f, "the code of {id} is not loaded"),
+            SetupError::Refused(reason) => reason.said(),
+            SetupError::NotLoaded(id) => format!("the code of {id} is not loaded").into(),
         }
     }
 }
+
+stdx::printed_as_said!(SetupError);
 
 /// A message in flight, as far as drawing and choosing need to know.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -217,7 +218,7 @@ impl World {
     }
 
     /// Why a node would refuse an operator's command now, if it would; `None` for all other actions.
-    pub fn refused(&self, kind: &ActionKind) -> Option<String> {
+    pub fn refused(&self, kind: &ActionKind) -> Option<Phrase> {
         kind.command_call()?;
         let mut world = self.clone();
         world.apply(&kind.clone().at(self.now_ms())).ok()?;
@@ -286,9 +287,9 @@ impl World {
     }
 
     /// A client's operation in the protocol's own terms, such as “add milk” for `put milk 1`.
-    pub(crate) fn request_label(&self, operation: &Operation) -> String {
+    pub(crate) fn request_label(&self, operation: &Operation) -> Phrase {
         let own = self.config().code().and_then(|code| code.request_label(operation));
-        own.unwrap_or_else(|| operation.to_string())
+        own.unwrap_or_else(|| operation.said())
     }
 
     /// True for a result whose client has called another operation since.
@@ -316,19 +317,16 @@ impl World {
                     Field::new("number", request.sequence),
                 ];
                 fields.extend(context_field(&request.context));
-                // The request `lock x` must not pass for the phrase about a lock.
-                let short = crate::model::text::key(&self.request_label(&request.operation));
+                let short = self.request_label(&request.operation);
                 MessageLabel { short, fields }
             }
             Payload::Reply(reply) => {
                 let (short, meaning) = match &reply.answer {
-                    Answer::Done { outcome, .. } => (outcome.to_string(), outcome.to_string()),
+                    Answer::Done { outcome, .. } => (outcome.said(), outcome.said()),
                     Answer::Redirect(Some(node)) => {
-                        (worded!("ask {0}", node), worded!("ask {0}", node))
+                        (phrase!("ask {0}", node), phrase!("ask {0}", node))
                     }
-                    Answer::Redirect(None) => {
-                        ("not now".to_owned(), "nobody takes it now".to_owned())
-                    }
+                    Answer::Redirect(None) => ("not now".into(), "nobody takes it now".into()),
                 };
                 let mut fields = vec![
                     Field::new("answer", meaning),
@@ -398,7 +396,7 @@ impl World {
     }
 
     /// The liveness condition that is not true yet, but must be after all repairs, in words.
-    pub fn awaited(&self) -> Option<String> {
+    pub fn awaited(&self) -> Option<Phrase> {
         let members = self.members();
         self.machine.awaited(ClusterState { unexplained: 0, ..self.cluster(&members, &[], &[]) })
     }

@@ -80,9 +80,7 @@ pub struct Violation {
     /// When that was, in milliseconds.
     pub at_ms: u64,
     /// Why it is false, in words.
-    pub why: String,
-    /// The reason with its template, for other languages.
-    pub said: Phrase,
+    pub why: Phrase,
 }
 
 /// The effects of the last action, for highlighting and transcripts.
@@ -99,9 +97,7 @@ pub struct LastAction {
     /// The number of messages that found the network full.
     pub overflow: u64,
     /// Why a node did not carry out an operator's command, where it refused one.
-    pub refused: Option<String>,
-    /// The reason with its template, for other languages.
-    pub refusal: Option<Phrase>,
+    pub refused: Option<Phrase>,
 }
 
 /// A protocol's cluster with everything around it.

@@ -86,7 +86,7 @@ impl Observed for World {
     }
 
     fn violation(&self) -> Option<&str> {
-        self.violations().iter().find(|it| it.step == self.step()).map(|it| &*it.why)
+        self.violations().iter().find(|it| it.step == self.step()).map(|it| it.why.as_str())
     }
 
     fn touched(&self) -> Option<NodeId> {

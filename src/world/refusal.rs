@@ -1,9 +1,7 @@
 //! Why an action is impossible now. The page greys the action out and shows the reason.
 
-use std::fmt;
-
 use crate::model::ids::{ClientId, Endpoint, NodeId};
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// Why an action was refused. A refused action changes nothing.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,7 +41,7 @@ pub enum Refusal {
     /// The node must be a liar for this.
     Honest(NodeId),
     /// The liar cannot make that message; the reason names those that it can make.
-    NoSuchLie(&'static str),
+    NoSuchLie(Phrase),
     /// The client is in a site that has failed.
     SiteFailed,
     /// The SQL model has no crashes.
@@ -81,53 +79,55 @@ impl Refusal {
     }
 }
 
-impl fmt::Display for Refusal {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl Say for Refusal {
+    fn said(&self) -> Phrase {
         use super::Status;
         match self {
-            Refusal::NoSuchNode(node) => f.write_str(&worded!("there is no node {0}", node)),
+            Refusal::NoSuchNode(node) => phrase!("there is no node {0}", node),
             Refusal::NoSuchClient(client) => {
-                f.write_str(&worded!("there is no client {0}", client))
+                phrase!("there is no client {0}", client)
             }
-            Refusal::NoSuchMessage => f.write_str("the message is no longer in flight"),
+            Refusal::NoSuchMessage => "the message is no longer in flight".into(),
             Refusal::TimerNotArmed(node) => {
-                f.write_str(&worded!("that timer of {0} is not running", node))
+                phrase!("that timer of {0} is not running", node)
             }
-            Refusal::NoSuchName => f.write_str("the protocol has no such thing"),
-            Refusal::NotUp(node, Status::Paused) => f.write_str(&worded!("{0} is paused", node)),
-            Refusal::NotUp(node, _) => f.write_str(&worded!("{0} is crashed", node)),
-            Refusal::NotDown(node) => f.write_str(&worded!("{0} is not crashed", node)),
-            Refusal::NotPaused(node) => f.write_str(&worded!("{0} is not paused", node)),
+            Refusal::NoSuchName => "the protocol has no such thing".into(),
+            Refusal::NotUp(node, Status::Paused) => phrase!("{0} is paused", node),
+            Refusal::NotUp(node, _) => phrase!("{0} is crashed", node),
+            Refusal::NotDown(node) => phrase!("{0} is not crashed", node),
+            Refusal::NotPaused(node) => phrase!("{0} is not paused", node),
             Refusal::LinkCut(from, to) => {
-                f.write_str(&worded!("the link from {0} to {1} is cut", from, to))
+                phrase!("the link from {0} to {1} is cut", from, to)
             }
             Refusal::DiskHeld(node) => {
-                f.write_str(&worded!("the disk of {0} is held already", node))
+                phrase!("the disk of {0} is held already", node)
             }
             Refusal::DiskNotHeld(node) => {
-                f.write_str(&worded!("the disk of {0} is not held", node))
+                phrase!("the disk of {0} is not held", node)
             }
             Refusal::ClientBusy(client) => {
-                f.write_str(&worded!("client {0} still waits for its last operation", client))
+                phrase!("client {0} still waits for its last operation", client)
             }
             Refusal::ClientIdle(client) => {
-                f.write_str(&worded!("client {0} waits for nothing", client))
+                phrase!("client {0} waits for nothing", client)
             }
-            Refusal::Bound(what, bound) => f.write_str(&worded!("at most {0} {1}", bound, what)),
-            Refusal::NothingToDo => f.write_str("it would change nothing"),
+            Refusal::Bound(what, bound) => phrase!("at most {0} {1}", bound, what),
+            Refusal::NothingToDo => "it would change nothing".into(),
             Refusal::NoLies => {
-                f.write_str("Byzantine nodes need a user-defined protocol with `def lies(nodes):`")
+                "Byzantine nodes need a user-defined protocol with `def lies(nodes):`".into()
             }
-            Refusal::Honest(node) => write!(f, "{node} is honest: `corrupt` it first"),
-            Refusal::NoSuchLie(reason) => f.write_str(reason),
-            Refusal::SiteFailed => f.write_str("the client's site has failed"),
-            Refusal::NoCrashes => f.write_str("the SQL model has no crashes"),
+            Refusal::Honest(node) => format!("{node} is honest: `corrupt` it first").into(),
+            Refusal::NoSuchLie(reason) => reason.said(),
+            Refusal::SiteFailed => "the client's site has failed".into(),
+            Refusal::NoCrashes => "the SQL model has no crashes".into(),
             Refusal::Stream => {
-                f.write_str("a stream delivers each message once, in order and without gaps")
+                "a stream delivers each message once, in order and without gaps".into()
             }
         }
     }
 }
+
+stdx::printed_as_said!(Refusal);
 
 impl std::error::Error for Refusal {}
 

@@ -65,8 +65,8 @@ impl<const VARIANT: u8> Protocol for Register<VARIANT> {
         VARIANT == 1
     }
 
-    fn refuses(&self, nodes: u16, _: &[u32]) -> Option<String> {
-        (nodes == 1).then(|| "one node has no copy".to_owned())
+    fn refuses(&self, nodes: u16, _: &[u32]) -> Option<Phrase> {
+        (nodes == 1).then(|| "one node has no copy".into())
     }
 
     fn boot(&self, _: &mut Context<'_, Self>, disk: Store) -> Store {
@@ -155,14 +155,14 @@ impl<const VARIANT: u8> Protocol for Register<VARIANT> {
     }
 
     fn label(&self, update: &Store) -> MessageLabel {
-        MessageLabel { short: format!("version {}", update.version), fields: Vec::new() }
+        MessageLabel { short: format!("version {}", update.version).into(), fields: Vec::new() }
     }
 
     fn message_kind(&self, _: &Store) -> u8 {
         0
     }
 
-    fn parse_disk(&self, words: &[&str], _: u16) -> Result<Store, String> {
+    fn parse_disk(&self, words: &[&str], _: u16) -> Result<Store, Phrase> {
         let version = words.concat().parse().map_err(|_| "a version".to_owned())?;
         Ok(Store { version, ..Store::default() })
     }

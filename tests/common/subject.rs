@@ -62,14 +62,14 @@ impl Subject {
     /// The formulas of a world, and whether they hold.
     pub fn formulas(self, body: &str) -> Vec<(String, bool)> {
         let formulas = self.world(body).formulas();
-        formulas.into_iter().map(|formula| (formula.filled, formula.holds)).collect()
+        formulas.into_iter().map(|formula| (formula.filled.to_string(), formula.holds)).collect()
     }
 
     /// The number of nodes that may be down by the formula `N ≥ 2f + 1`.
     pub fn nodes_down(self, body: &str) -> u16 {
         let formulas = self.world(body).formulas();
         let formula = formulas.iter().find(|formula| formula.text.ends_with("≥ 2f + 1")).unwrap();
-        let (_, rest) = formula.filled.split_once("2·").unwrap();
+        let (_, rest) = formula.filled.as_str().split_once("2·").unwrap();
         rest.split_once(' ').unwrap().0.parse().unwrap()
     }
 
@@ -226,7 +226,7 @@ pub fn carry_out(sim: &mut World, scenario: &Scenario) {
 
 /// The invariant that a failure is about.
 pub fn violated(run: &SweepRun) -> Option<&str> {
-    run.failure.as_deref()?.strip_prefix("violated ")?.split(':').next()
+    run.failure.as_ref().map(stdx::Phrase::as_str)?.strip_prefix("violated ")?.split(':').next()
 }
 
 /// The complaints about a shipped scenario's run with all its rules on; its expectations left out.

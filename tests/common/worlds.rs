@@ -50,7 +50,9 @@ pub fn all_messages(sim: &World) -> Vec<MessageInfo> {
 pub fn field(sim: &World, node: u16, name: &str) -> String {
     let view = sim.node_view(NodeId(node));
     let mut fields = view.durable.into_iter().chain(view.volatile).chain(view.data);
-    fields.find(|field| field.name == name).map_or("absent".to_owned(), |field| field.value)
+    fields
+        .find(|field| field.name == name)
+        .map_or("absent".to_owned(), |field| field.value.to_string().to_string())
 }
 
 /// Any action at all, possible or not, over small numbers.

@@ -52,7 +52,7 @@ fn holds(records: &[Record], object: Object, models: &[Model]) {
 /// The sentence of a violation.
 fn breaks(records: &[Record], object: Object, model: Model) -> String {
     match verdict(records, object, model) {
-        Verdict::Violated(violation) => violation.explanation,
+        Verdict::Violated(violation) => violation.explanation.to_string(),
         other => panic!("{model:?} {other:?}"),
     }
 }

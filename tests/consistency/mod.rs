@@ -81,7 +81,7 @@ fn compare(history: &History, object: Object, model: Model) -> Option<bool> {
         assert!(is_one, "{object:?} {model:?}\n{history:#?}\n{verdict:?}");
     }
     if let Verdict::Violated(violation) = &verdict {
-        assert!(violation.explanation.ends_with('.'), "{verdict:?}");
+        assert!(violation.explanation.as_str().ends_with('.'), "{verdict:?}");
         let part = History {
             records: violation
                 .culprits

@@ -63,7 +63,10 @@ fn what_nobody_wrote_is_blamed_and_nothing_else() {
                     Verdict::Violated(violation) => {
                         assert_eq!(violation.culprits, [reader], "{object:?} {model:?} {seed}");
                         let why = violation.explanation;
-                        assert!(why.contains("never"), "{object:?} {model:?} {seed}: {why}");
+                        assert!(
+                            why.as_str().contains("never"),
+                            "{object:?} {model:?} {seed}: {why}"
+                        );
                         *blamed.entry((object, model)).or_insert(0) += 1;
                     }
                     Verdict::Holds(_) => {
@@ -127,7 +130,7 @@ fn two_operations_show_why_a_set_has_no_order() {
         let history = History { records, ..History::default() };
         match judge(&history, Object::Set, Model::Linearizable, Limits::default()) {
             Verdict::Violated(violation) => {
-                assert_eq!((&*violation.explanation, &*violation.culprits), (why, culprits));
+                assert_eq!((violation.explanation.as_str(), &*violation.culprits), (why, culprits));
             }
             other => panic!("{why}: {other:?}"),
         }

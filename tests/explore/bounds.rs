@@ -22,7 +22,7 @@ fn statement(source: &str, request: &str) -> String {
 fn liveness_follows_the_whole_graph_without_faults() {
     verdicts(ROUNDS, &[("2", "violated"), ("40", "violated"), ("50", "holds")]);
     let hang = search(&ROUNDS.replace('$', "2"), "");
-    assert!(hang.caveat("beyond-budget").text.contains("beyond the budget"));
+    assert!(hang.caveat("beyond-budget").text.as_str().contains("beyond the budget"));
     assert!(!statement(&ROUNDS.replace('$', "50"), "").contains("not all runs"));
 }
 
@@ -92,7 +92,10 @@ def always_unique(everyone): return len(set(everyone[0].log)) == len(everyone[0]
     }
     let within_budget = search_with("clients 2\n", &source("budget(operations=6)", 3), "");
     let note = &within_budget.caveat("beyond-budget").text;
-    assert!(note.starts_with("This run needs more than the default operations (put "), "{note}");
+    assert!(
+        note.as_str().starts_with("This run needs more than the default operations (put "),
+        "{note}"
+    );
 }
 
 #[test]
@@ -152,7 +155,7 @@ def always_few(everyone): return everyone[0].n <= {most}"
         };
         let found = search(&source("", 4), "");
         assert!(found.conclusion.is_violated(), "{kind}");
-        assert!(found.caveat("beyond-budget").text.contains("default budget"));
+        assert!(found.caveat("beyond-budget").text.as_str().contains("default budget"));
         let text = statement(&source("", 5), "");
         assert!(text.starts_with("holds") && text.ends_with("No bound cut off a run."), "{text}");
 
@@ -183,6 +186,7 @@ def timeout_t():\n  my.n += 1\n  on_start()\ndef always_so(nodes): return nodes[
         searched
             .conclusion
             .summary()
+            .as_str()
             .contains("timers=2. Declare them in budget(…) or with --budget")
     );
     // Source code that is no design keeps its released default, and says so.
@@ -284,7 +288,7 @@ run 45000\nrule majority-quorums off\nrun 3000";
     {
         let conclusion = Replay::of(&text::parse(scenario).unwrap(), None).conclusion();
         assert_eq!(conclusion.outcome(), Outcome::Inconclusive);
-        assert!(conclusion.summary().contains(limit), "{conclusion}");
+        assert!(conclusion.summary().as_str().contains(limit), "{conclusion}");
     }
     assert!(
         Replay::of(&text::parse(&flood.replace('$', "512")).unwrap(), None).conclusion().holds()
@@ -293,7 +297,9 @@ run 45000\nrule majority-quorums off\nrun 3000";
     let scenario = text::parse(&flood.replace('$', "513")).unwrap();
     let mut sweep = Sweep::new(&scenario, &[]);
     sweep.run(1).unwrap();
-    assert!(sweep.caveats().iter().any(|it| it.inconclusive && it.text.contains("512 to one")));
+    assert!(
+        sweep.caveats().iter().any(|it| it.inconclusive && it.text.as_str().contains("512 to one"))
+    );
     let source = flood.split_once("program\n").unwrap().1.replace('$', "513");
     assert!(search(&format!("cluster(nodes=1)\n{source}"), "").caveat("limit").inconclusive);
 }

@@ -31,9 +31,12 @@ fn only_a_declaration_bounds_the_delay_of_a_message() {
     );
     verdicts(&HEARTBEAT.replace("1000", "99"), &[("messages_outrun_timers=True", "violated")]);
     let source = HEARTBEAT.replace('$', "");
-    assert!(search(&source, "").caveat("delay").text.contains("messages_outrun_timers"));
+    assert!(search(&source, "").caveat("delay").text.as_str().contains("messages_outrun_timers"));
     let narrow = search(&source, "states 200");
-    assert!(narrow.verdict() == "undecided" && narrow.caveat("cycles").text.contains("--states"));
+    assert!(
+        narrow.verdict() == "undecided"
+            && narrow.caveat("cycles").text.as_str().contains("--states")
+    );
 }
 
 #[test]
@@ -55,7 +58,7 @@ fn a_polling_ring_is_decided_if_messages_outrun_timers() {
     assert_eq!(search(&ring.replace("not rule", "rule"), "states 5000").verdict(), "violated");
     let undeclared = search(&ring.replace("timers=True", "timers=False"), "states 5000");
     assert_eq!(undeclared.verdict(), "undecided");
-    assert!(undeclared.conclusion.summary().contains("messages_outrun_timers=True"));
+    assert!(undeclared.conclusion.summary().as_str().contains("messages_outrun_timers=True"));
 }
 
 #[test]

@@ -71,7 +71,7 @@ fn find(header: &str, budget: &str, offers: &[&str]) -> Option<(String, usize)> 
         assert_eq!(search.progress(), Progress::Exhausted, "{header}");
         return None;
     };
-    let Finding::Violation { property, why } = finding else { panic!("no goal was set") };
+    let Finding::Violation { property, why, .. } = finding else { panic!("no goal was set") };
     let (_, steps) = search.run().unwrap();
     let actions = search.space().actions(&steps).unwrap();
     assert_eq!(minimise(search.space(), &actions), actions, "nothing can be left out");

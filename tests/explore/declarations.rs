@@ -16,7 +16,9 @@ fn a_constraint_bounds_the_states_and_is_an_assumption() {
     let searched = search(&source.replace('$', "5"), "");
     assert_eq!((searched.states, searched.dead_end), (4, None));
     assert!(searched.conclusion.to_string().ends_with("cut off runs: constraint=\"small\"."));
-    assert!(searched.report.assumptions.iter().any(|it| it.contains("the constraint small")));
+    assert!(
+        searched.report.assumptions.iter().any(|it| it.as_str().contains("the constraint small"))
+    );
     let idle = source.replace("my.t += 1", "my.t = 1").replace('$', "5");
     assert!(search(&idle, "").conclusion.to_string().ends_with("No bound cut off a run."));
 }
@@ -84,7 +86,7 @@ fn declarations_follow_the_settings() {
     assert_eq!(search_with("", BY_MODE, "").verdict(), "holds");
     let rough = search_with("set mode rough", BY_MODE, "");
     assert_eq!((rough.verdict(), &*rough.report.budget), ("violated", &[("crashes", 1)][..]));
-    assert!(rough.report.assumptions.contains(&"Roles: n1 db, n2 app, n3 app.".to_owned()));
+    assert!(rough.report.assumptions.contains(&"Roles: n1 db, n2 app, n3 app.".into()));
 
     let fair = "settings(lazy=0)\ncluster(nodes=1)\nfairness(go='none' if lazy else 'weak')\nbudget()
 memory(done=False)\ndef action_go(): my.done = True\ndef eventually_done(nodes): return nodes[0].done";

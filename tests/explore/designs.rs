@@ -12,10 +12,10 @@ pub struct Searched {
     pub states: u64,
     pub report: SearchReport,
     pub caveats: Vec<Caveat>,
-    pub lines: Vec<String>,
+    pub lines: Vec<stdx::Phrase>,
     pub conclusion: Conclusion,
     /// The steps of the run to a dead end.
-    pub dead_end: Option<Vec<String>>,
+    pub dead_end: Option<Vec<stdx::Phrase>>,
 }
 
 impl Searched {
@@ -72,7 +72,7 @@ pub fn search_with(header: &str, source: &str, request: &str) -> Searched {
             None => assert!(!world.violations().is_empty(), "{}", story.text),
         }
         lines = story.lines;
-        let initial = lines.iter().filter(|line| line.ends_with("at start")).count();
+        let initial = lines.iter().filter(|line| line.as_str().ends_with("at start")).count();
         assert_eq!(story.scenario.open_at as usize, initial);
     }
     Searched {
@@ -202,7 +202,7 @@ def action_never():
 def sometimes_so(everyone, before): return (before[0].x, everyone[0].x) == $";
     verdicts(source, &[("(2, 3)", "holds"), ("(1, 3)", "unreached")]);
     let searched = search(&source.replace('$', "[][0]"), "");
-    assert!(searched.caveat("unreached").text.contains("line 9"));
+    assert!(searched.caveat("unreached").text.as_str().contains("line 9"));
     let counts: Vec<_> = searched.report.handlers.iter().map(|it| (&*it.name, it.count)).collect();
     assert_eq!(counts, [("action_up", 3), ("action_never", 0)]);
     assert_eq!(searched.report.unreached_lines, [8]);
@@ -266,7 +266,7 @@ def eventually_over(nodes): return nodes[0].round == $";
     let endless = "cluster(nodes=1)\nmemory(round=0)\ndef action_next(): my.round += 1";
     for searched in [search(&source.replace('$', "-1"), ""), search(endless, "states 500")] {
         let caveat = searched.caveat("unbounded");
-        assert!(caveat.inconclusive && caveat.text.contains(": my.round."), "{caveat:?}");
+        assert!(caveat.inconclusive && caveat.text.as_str().contains(": my.round."), "{caveat:?}");
         assert_eq!(searched.verdict(), "undecided");
     }
 }

@@ -27,7 +27,7 @@ fn copies_converge_wherever_a_protocol_keeps_them() {
         let mut search = begin(worlds, request.way, request.limits);
         while search.advance(500) == Progress::Running {}
         let why = match search.finding() {
-            Some(Finding::Violation { why, .. }) => why,
+            Some(Finding::Violation { why, .. }) => why.as_str(),
             _ => "",
         };
         assert_eq!(why, "", "{header}");

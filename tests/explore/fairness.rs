@@ -16,7 +16,7 @@ fn an_action_without_fairness_need_not_happen() {
     let flushes_any = BATCHES.replace("% 2", "% 1");
     verdicts(&flushes_any, &[("submit='none'", "holds"), ("flush='none'", "violated")]);
     let report = search(&BATCHES.replace('$', "submit='none', flush='strong'"), "").report;
-    let listed = report.assumptions.join(" ");
+    let listed = stdx::Phrase::join(report.assumptions.clone(), " ").to_string();
     assert!(listed.contains("need not happen: submit.") && listed.contains("and again: flush."));
 }
 

@@ -79,7 +79,7 @@ fn check_run(search: &dyn Exploration, case: &str) {
         losses <= scenario.budget.unwrap_or_default().of(BudgetedEvent::Drop),
         "a loss too many: {case}"
     );
-    let Finding::Violation { property, why } = run.finding else { panic!("{case}") };
+    let Finding::Violation { property, why, .. } = run.finding else { panic!("{case}") };
     match property.as_str() {
         "liveness" | "converged" => assert!(end.awaited().is_some(), "{case}"),
         "answered" => {
@@ -192,7 +192,7 @@ fn a_search_finds_what_a_sweep_finds_within_its_budget() {
         let source = format!("protocol written\nprogram\n{}", Dice(seed).protocol());
         let swept = sweep_seed_of(&text::parse(&source).unwrap(), seed, &[]).unwrap();
         let (Some(why), Some(run)) = (swept.failure, swept.scenario) else { continue };
-        let property = if why.starts_with("violated") { "invariants" } else { "liveness" };
+        let property = if why.as_str().starts_with("violated") { "invariants" } else { "liveness" };
         let request = format!("budget {}\nproperty {property}\nonly\nstates 3000", budget_of(&run));
         let (progress, search) = search(&Scenario { steps: Vec::new(), ..run }, &request);
         // At its limit a search says that it has no verdict.

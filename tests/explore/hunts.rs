@@ -43,7 +43,10 @@ pub fn find(
         // The invariants of these rules read the rule before any handler does.
         let of_checkers = ["tie-broken-by-", "step-aside-when-empty", "recover-before-counting"];
         let is_of_checker = of_checkers.iter().any(|rule| last_off.unwrap().starts_with(rule));
-        assert!(is_of_checker || !unused.text.split([' ', ',', '.']).any(is_it), "{header}");
+        assert!(
+            is_of_checker || !unused.text.as_str().split([' ', ',', '.']).any(is_it),
+            "{header}"
+        );
     }
     let read = text::parse(&told.text).unwrap();
     let report = transcript::report(&read);

@@ -40,7 +40,7 @@ def timeout_renew():\n  send(0, Acquire(now()))\n  on_start()
 def on_Acquire(sender, at): my.until = at + 15000
 def eventually_held(everyone): return everyone[0].until is not None";
     let open = search(&source.replace('$', "False"), "states 300").conclusion;
-    assert!(open.summary().contains("cluster(messages_outrun_timers=True)"), "{open}");
+    assert!(open.summary().as_str().contains("cluster(messages_outrun_timers=True)"), "{open}");
     assert!(search(&source.replace('$', "True"), "states 300").conclusion.holds());
 }
 

@@ -99,5 +99,5 @@ fn the_page_is_told_what_can_be_asked() {
     assert_eq!(options.offers, ["put x 1", "put x 2", "get x", "get x"]);
     assert!(options.reductions.contains(&"equal"));
     let error = open(&scenario(RAFT), "goal n9 leads").err().unwrap();
-    assert!(error.starts_with("goal: "), "{error}");
+    assert!(error.as_str().starts_with("goal: "), "{error}");
 }

@@ -51,7 +51,7 @@ def always_so(nodes, messages): return nodes[0].sent < 3 or [m.n for m in messag
     );
     verdicts(&source, &[("[1]", "violated"), ("[1, 3]", "holds")]);
     let report = search(&source.replace('$', "0"), "").report;
-    assert!(report.assumptions.iter().any(|it| it.contains("is a stream")));
+    assert!(report.assumptions.iter().any(|it| it.as_str().contains("is a stream")));
 }
 
 #[test]
@@ -61,7 +61,7 @@ fn the_end_of_faults_reopens_a_connection() {
         "cluster(nodes=2, ordered='stream')\nbudget(drops=1)\n{ENTRIES}
 def eventually_always_sent(nodes): return nodes[0].sent == 3"
     );
-    assert!(search(&source, "").caveat("beyond-budget").text.contains("reconnects"));
+    assert!(search(&source, "").caveat("beyond-budget").text.as_str().contains("reconnects"));
 }
 
 #[test]

@@ -17,7 +17,9 @@ fn four_nodes_have_a_tenth_of_the_states() {
     let [reduced, plain] = ["", "no symmetry"].map(|request| search(&source, request));
     assert_eq!([reduced.verdict(), plain.verdict()], ["holds"; 2]);
     assert!(10 * reduced.states < plain.states, "{} {}", reduced.states, plain.states);
-    let says = |it: &[String]| it.iter().any(|line| line.starts_with("The nodes are symmetric"));
+    let says = |it: &[stdx::Phrase]| {
+        it.iter().any(|line| line.as_str().starts_with("The nodes are symmetric"))
+    };
     assert!(says(&reduced.report.assumptions) && !says(&plain.report.assumptions));
 }
 
@@ -59,7 +61,9 @@ fn the_report_says_why_symmetry_is_not_used() {
     let [offered, plain] =
         ["offer crash n2", "offer crash n2\nno symmetry"].map(|it| search(source, it));
     assert_eq!(offered.states, plain.states);
-    assert!(offered.report.assumptions.iter().any(|it| it.starts_with("Symmetry is not used")));
+    assert!(
+        offered.report.assumptions.iter().any(|it| it.as_str().starts_with("Symmetry is not used"))
+    );
 }
 
 const SETUPS: [(&str, &str); 8] = [

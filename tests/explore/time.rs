@@ -127,7 +127,7 @@ def on_Go(sender): assert $";
     ] {
         let searched = search(&source.replace('$', condition), "");
         assert!(
-            searched.caveats.iter().any(|it| it.inconclusive && it.text.contains(hint)),
+            searched.caveats.iter().any(|it| it.inconclusive && it.text.as_str().contains(hint)),
             "{condition}"
         );
     }

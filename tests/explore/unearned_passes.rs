@@ -58,7 +58,8 @@ fn count(run: &Scenario, kind: &str) -> usize {
 /// True if the conclusion names a bound that the source declares, and that the run exceeds.
 fn is_excused(conclusion: &Conclusion, source: &str, run: &Scenario) -> bool {
     let texts = conclusion.omitted().iter().map(|it| &it.text);
-    let lists = texts.filter_map(|it| it.strip_prefix("These declared bounds cut off runs: "));
+    let lists =
+        texts.filter_map(|it| it.as_str().strip_prefix("These declared bounds cut off runs: "));
     lists.flat_map(|it| it.trim_end_matches('.').split(", ")).any(|bound| {
         let (kind, most) = bound.split_once('=').unwrap();
         // `budget(…)` declares zero for the kinds that it does not name.

@@ -58,7 +58,7 @@ fn the_largest_jump_is_at_a_cause_long_before_its_symptom() {
         assert_eq!(run.no_escape_from, Some(cause));
         let escape = analysis.escape(0, symptom).unwrap();
         assert_eq!(escape.from, cause - 1, "{}", escape.summary);
-        let end = end_of(&text::parse(&escape.text).unwrap());
+        let end = end_of(&text::parse(escape.text.as_str()).unwrap());
         assert!(end.violations().is_empty() && end.step() >= symptom.into());
     }
 }
@@ -105,10 +105,10 @@ fn a_late_accept_is_lost_five_steps_before_it_shows() {
     assert_eq!(Vec::from_iter(causes.map(|(step, _)| step)), [1, 2, 3, 4, 8, 9, 10, 11, 12, 16]);
 
     let escape = analysis.escape(0, 10).unwrap();
-    assert!(escape.summary.contains("n2 receives “accept 11:tea”"), "{}", escape.summary);
+    assert!(escape.summary.as_str().contains("n2 receives “accept 11:tea”"), "{}", escape.summary);
     let mut timeline = Timeline::open(analysis.scenario(0).clone()).unwrap();
     assert!(timeline.branch_like(preset("paxos/late-accept"), 9).is_err());
-    timeline.branch_like(text::parse(&escape.text).unwrap(), escape.from.into()).unwrap();
+    timeline.branch_like(text::parse(escape.text.as_str()).unwrap(), escape.from.into()).unwrap();
     assert_eq!(timeline.branches()[1].parent(), Some((BranchId(0), 9)));
     while timeline.forward() {}
     assert!(timeline.world().violations().is_empty());
@@ -188,7 +188,8 @@ fn a_sweep_failure_is_reduced_to_a_short_run_that_fails_in_the_same_way() {
         if property != "liveness" {
             assert_eq!(reduced.missing_rules[0].rule, rule);
             for (run, step) in [(0, reduced.suspect), (1, whole.suspect)] {
-                let escape = text::parse(&analysis.escape(run, step).unwrap().text).unwrap();
+                let escape =
+                    text::parse(analysis.escape(run, step).unwrap().text.as_str()).unwrap();
                 assert!(end_of(&escape).violations().is_empty());
             }
         }
@@ -222,7 +223,10 @@ fn a_loop_is_traced_to_the_step_after_which_no_future_recovers() {
     let analysis = analysed(&written(steps, source), 40);
     assert_eq!((&*analysis.report().property, largest_jump(&given(&analysis))), ("liveness", 3));
     assert!(end_of(analysis.scenario(0)).awaited().is_some());
-    assert_eq!(end_of(&text::parse(&analysis.escape(0, 3).unwrap().text).unwrap()).awaited(), None);
+    assert_eq!(
+        end_of(&text::parse(analysis.escape(0, 3).unwrap().text.as_str()).unwrap()).awaited(),
+        None
+    );
 }
 
 #[test]
@@ -260,12 +264,12 @@ fn a_run_without_that_violation_is_refused() {
         "crash n1\ncrash n2\ninvoke A get x\nrun 10000",
     ] {
         let scenario = text::parse(&format!("protocol raft\nnodes 3\n{steps}")).unwrap();
-        assert!(refusal(&scenario, None).contains("has no violation"), "{steps}");
+        assert!(refusal(&scenario, None).as_str().contains("has no violation"), "{steps}");
     }
     let failing = preset("paxos/late-accept-without-the-rule");
-    assert!(refusal(&failing, Some("only-proposed-chosen")).contains("does not violate"));
-    assert!(refusal(&failing, Some("liveness")).contains("does not violate"));
-    assert!(refusal(&failing, Some("agreed")).contains("one of: only-proposed-chosen"));
+    assert!(refusal(&failing, Some("only-proposed-chosen")).as_str().contains("does not violate"));
+    assert!(refusal(&failing, Some("liveness")).as_str().contains("does not violate"));
+    assert!(refusal(&failing, Some("agreed")).as_str().contains("one of: only-proposed-chosen"));
 }
 
 #[test]
@@ -280,9 +284,9 @@ fn a_sweep_that_ends_in_a_deadlock_names_the_rule_that_was_missed_at_the_start()
     let failing = (1..99).find_map(|seed| sweep_seed_of(&empty, seed, &off).unwrap().scenario);
     let analysis = analysed(&failing.unwrap(), 20);
     let run = &analysis.report().runs[0];
-    assert!(run.jumps[0].text.ends_with("is dropped"), "{run:?}");
+    assert!(run.jumps[0].text.as_str().ends_with("is dropped"), "{run:?}");
     assert_eq!((run.missing_rules[0].step, &*run.missing_rules[0].rule), (0, "repeat"));
-    assert!(picture::svg(run, analysis.events(0), &str::to_owned).contains("Switched off"));
+    assert!(picture::svg(run, analysis.events(0), &ToString::to_string).contains("Switched off"));
 }
 
 #[test]
@@ -298,10 +302,10 @@ fn a_rule_is_blamed_only_if_a_replay_with_it_avoids_the_violation() {
     };
     let (remedy, summary) = blamed("add");
     assert_eq!(remedy, Some(("cap".to_owned(), Some(2))));
-    assert!(summary.starts_with("Without the rule “cap”, at step 2, "), "{summary}");
+    assert!(summary.as_str().starts_with("Without the rule “cap”, at step 2, "), "{summary}");
     let (remedy, summary) = blamed("force");
     assert_eq!(remedy, None);
-    assert!(summary.starts_with("The main suspect is step 2, line 8: "), "{summary}");
+    assert!(summary.as_str().starts_with("The main suspect is step 2, line 8: "), "{summary}");
 }
 
 #[test]
@@ -325,10 +329,10 @@ fn heartbeats_before_a_long_timer_are_neither_a_stall_nor_its_cause() {
     let analysis = analysed(&written("run 4000\ndrop n1->n2 Job\nrun 10000", LONG_TIMER), 1);
     let (run, steps) = (given(&analysis), &analysis.events(1).steps);
     assert_eq!(run.curve[0].failed, 0);
-    let lost = steps.iter().position(|it| it.text.ends_with("is dropped")).unwrap();
+    let lost = steps.iter().position(|it| it.text.as_str().ends_with("is dropped")).unwrap();
     assert!(lost > 2_000, "{lost}");
     assert_eq!(steps.iter().rposition(|it| it.is_cause), Some(lost));
-    let reduced = Vec::from_iter(analysis.events(0).steps.iter().map(|it| &*it.text));
+    let reduced = Vec::from_iter(analysis.events(0).steps.iter().map(|it| it.text.as_str()));
     assert_eq!(reduced.last(), Some(&"n1’s “Job” to n2 is dropped"), "{reduced:?}");
     assert_eq!(run.no_escape_from, Some(lost as u32 + 1));
 }
@@ -337,7 +341,7 @@ fn heartbeats_before_a_long_timer_are_neither_a_stall_nor_its_cause() {
 fn a_run_that_ends_before_its_timer_has_not_stalled() {
     let source = LONG_TIMER.replace("4000", "15000").replace("'beat', 5", "'beat', 500");
     let analysis = |steps| Analysis::new(&written(steps, &source), None, Options::default());
-    assert!(analysis("run 12000").err().unwrap().contains("has no violation"));
+    assert!(analysis("run 12000").err().unwrap().as_str().contains("has no violation"));
     assert!(analysis("run 15000\ndrop n1->n2 Job\nrun 1000").is_ok());
 }
 
@@ -348,7 +352,7 @@ fn an_escape_by_another_choice_says_so() {
         def always_good(nodes):\n    return not nodes[0].bad\n";
     let scenario = written("nodes 1\npace by-hand\nchoose n1 0\ndeliver n1->n1 Toss", source);
     let summary = analysed(&scenario, 20).escape(0, 2).unwrap().summary;
-    assert!(summary.starts_with("In place of step 2, n1 receives"), "{summary}");
+    assert!(summary.as_str().starts_with("In place of step 2, n1 receives"), "{summary}");
     assert!(Analysis::new(&scenario, Some("always_good"), Options::default()).is_ok());
 }
 

@@ -38,7 +38,7 @@ fn an_early_cause_is_named_whatever_exposes_it() {
             );
             let run = given(&analysed(&written(&steps, BACKUP), 60));
             assert_eq!(run.turning_step(), Some(1), "{cause}, {trigger}: {run:?}");
-            assert!(run.fault_model.contains("later faults"), "{run:?}");
+            assert!(run.fault_model.as_str().contains("later faults"), "{run:?}");
         }
     }
 }
@@ -75,9 +75,9 @@ def always_empty(): return ghost.count == 0";
     let analysis = analysed(&written(&steps, source), 4);
     let (run, events) = (given(&analysis), analysis.events(0));
     assert_eq!(events.steps[4].label, "stores “type: data, txn: 8”");
-    assert!(run.reason.contains("ghost.count 1"), "{}", run.reason);
-    assert!(events.steps.iter().any(|step| step.text.ends_with("(choices: 2, 2, 2, 2)")));
-    assert!(picture::svg(&run, events, &str::to_owned).contains("n1 store"));
+    assert!(run.reason.as_str().contains("ghost.count 1"), "{}", run.reason);
+    assert!(events.steps.iter().any(|step| step.text.as_str().ends_with("(choices: 2, 2, 2, 2)")));
+    assert!(picture::svg(&run, events, &ToString::to_string).contains("n1 store"));
 }
 
 #[test]

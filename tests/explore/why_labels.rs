@@ -7,11 +7,11 @@ use crate::common::analyses::{analysed, given, written};
 /// The text and the label of each step.
 fn steps(scenario: &Scenario) -> Vec<(String, String)> {
     let analysis = analysed(scenario, 1);
-    analysis.events(0).steps.iter().map(|it| (it.text.clone(), it.label.clone())).collect()
+    analysis.events(0).steps.iter().map(|it| (it.text.to_string(), it.label.to_string())).collect()
 }
 
 fn reason(header: &str, source: &str) -> String {
-    given(&analysed(&written(header, source), 1)).reason
+    given(&analysed(&written(header, source), 1)).reason.to_string()
 }
 
 #[test]
@@ -56,7 +56,7 @@ fn a_value_has_one_notation_as_a_field_and_as_a_part() {
 #[test]
 fn an_abridged_message_shows_the_field_that_has_changed() {
     let analysis = analysed(&written(TWO_ROWS, ROWS), 1);
-    let labels = Vec::from_iter(analysis.events(0).messages.iter().map(|it| &*it.text));
+    let labels = Vec::from_iter(analysis.events(0).messages.iter().map(|it| it.text.as_str()));
     assert_eq!(labels, ["Row: trim n2 · 4, …", "Row: trim n2 · 5, …"]);
 }
 

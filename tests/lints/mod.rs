@@ -421,16 +421,14 @@ fn what_a_rule_protects_is_shown_broken_without_it() {
     );
 }
 
-/// The templates of the sentences that a source makes by `phrase!` and `worded!`, as the compiler reads them.
+/// The templates of the sentences that a source makes by `phrase!`, as the compiler reads them.
 fn templates(text: &str) -> impl Iterator<Item = String> {
-    ["phrase!(", "worded!("].into_iter().flat_map(|call| text.split(call).skip(1)).filter_map(
-        |rest| {
-            let literal = rest.trim_start().strip_prefix('"')?.split_once('"')?.0;
-            let mut lines = literal.split("\\\n");
-            let first = lines.next()?.to_owned();
-            Some(lines.fold(first, |whole, line| whole + line.trim_start()))
-        },
-    )
+    text.split("phrase!(").skip(1).filter_map(|rest| {
+        let literal = rest.trim_start().strip_prefix('"')?.split_once('"')?.0;
+        let mut lines = literal.split("\\\n");
+        let first = lines.next()?.to_owned();
+        Some(lines.fold(first, |whole, line| whole + line.trim_start()))
+    })
 }
 
 #[test]
@@ -450,7 +448,7 @@ fn every_sentence_with_a_template_is_said_in_chinese() {
             "crates/sandbox/",
             "crates/sql/src/",
             "crates/tables/",
-        ]) && source.path != "src/model/phrase.rs"
+        ])
     };
     for source in sources().iter().filter(is_core) {
         let protocol =
@@ -474,7 +472,7 @@ fn every_sentence_with_a_template_is_said_in_chinese() {
         // A template of signs alone is the same in every language.
         for template in templates(&source.text).filter(|text| text.contains(char::is_alphabetic)) {
             count += 1;
-            let template = plurals::plural_of(&template);
+            let template = stdx::wording::plural(&template).into_owned();
             let is_known = own.iter().chain(&["common"]).any(|name| {
                 let table = tables.entry((*name).to_owned()).or_insert_with(|| table(name));
                 table["words"].get(&template).is_some()

@@ -22,12 +22,6 @@ const EXCEPTIONS: [&str; 7] = [
     "all {count} ids",
 ];
 
-/// A template as the key of its translation.
-pub fn plural_of(template: &str) -> String {
-    let placeholders = (0..10).map(|number| format!("{{{number}}}"));
-    stdx::wording::filled(template, placeholders.collect())
-}
-
 /// True if a plural follows a plain placeholder.
 fn has_bare_plural(line: &str) -> bool {
     line.match_indices("} ").any(|(at, end)| {

@@ -147,7 +147,7 @@ fn a_quorum_larger_than_the_cluster_is_refused_where_it_is_set() {
     }
     let session = Session::from_text("protocol abd\nnodes 3\nset write-quorum 3").unwrap();
     let error = session.changed("nodes 2").unwrap_err().message;
-    assert!(error.contains("write-quorum 3 can never be reached"), "{error}");
+    assert!(error.as_str().contains("write-quorum 3 can never be reached"), "{error}");
 }
 
 #[test]
@@ -197,7 +197,7 @@ fn answers_to_an_earlier_life_are_not_taken_for_answers_to_this_one() {
 fn what_a_register_cannot_do_is_not_offered() {
     for operation in ["cas x 1 2", "append x 1"] {
         let wrong = text::parse(&format!("protocol abd\ninvoke A {operation} to n1")).unwrap_err();
-        assert!(wrong.message.contains("expected one of: get, put"), "{wrong}");
+        assert!(wrong.message.as_str().contains("expected one of: get, put"), "{wrong}");
     }
 }
 

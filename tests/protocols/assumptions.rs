@@ -10,8 +10,10 @@ fn swept(scenario: &str, without: &[&str], seeds: u64) -> Result<String, String>
     let scenario = text::parse(scenario).unwrap();
     let rules: Vec<_> = without.iter().map(|id| scenario.sheet().rule(id).unwrap()).collect();
     let mut sweep = Sweep::new(&scenario, &rules);
-    (1..=seeds).try_for_each(|seed| sweep.run(seed).unwrap().failure.map_or(Ok(()), Err))?;
-    Ok(sweep.caveats().into_iter().find(|it| it.kind == "faults").unwrap().text)
+    (1..=seeds).try_for_each(|seed| {
+        sweep.run(seed).unwrap().failure.map_or(Ok(()), |why| Err(why.to_string()))
+    })?;
+    Ok(sweep.caveats().into_iter().find(|it| it.kind == "faults").unwrap().text.to_string())
 }
 
 fn swept_source(source: &str) -> Result<String, String> {
@@ -82,7 +84,9 @@ fn a_built_in_protocol_works_with_one_node_or_says_why_not() {
     for entry in REGISTRY.iter().filter(|entry| !["written", "sql"].contains(&entry.id())) {
         let head = format!("protocol {}\nnodes 1\n", entry.id());
         match text::parse(&head) {
-            Err(error) => assert!(!error.message.contains("whole number"), "{head}{error}"),
+            Err(error) => {
+                assert!(!error.message.as_str().contains("whole number"), "{head}{error}")
+            }
             Ok(_) => {
                 let (write, read) = if entry.id() == "paxos" {
                     ("propose 1", "propose 2")
@@ -103,7 +107,7 @@ fn a_source_refuses_a_configuration_with_its_reason_and_a_sweep_avoids_it() {
     let source = "settings(f = 0)\nN = node_count()\nassert N == 3 * f + 3, f'{N} is not 3f + 3'\n\
                   def always_three(nodes):\n    return node_count() == 3";
     let error = text::parse(&format!("protocol written\nnodes 4\nprogram\n{source}")).unwrap_err();
-    assert_eq!((error.line, &*error.message), (2, "4 is not 3f + 3"));
+    assert_eq!((error.line, error.message.as_str()), (2, "4 is not 3f + 3"));
     assert!(text::parse(&format!("protocol written\nnodes 6\nset f 1\nprogram\n{source}")).is_ok());
     assert!(swept_source(source).is_ok());
 }
@@ -140,6 +144,6 @@ fn wrong_declarations_are_refused_at_their_line() {
         ("show(levels = 'count', setting = 'count')", "does not know “count”"),
     ] {
         let error = program::read(&format!("disk(count = 0)\n{line}\n")).unwrap_err();
-        assert!(error.line == 2 && error.message.contains(words), "{line}: {error}");
+        assert!(error.line == 2 && error.message.as_str().contains(words), "{line}: {error}");
     }
 }

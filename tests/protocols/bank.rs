@@ -78,9 +78,9 @@ pub fn transfers(
         run_until(&mut sim, now_ms);
         check(&sim)?;
     }
-    let locked = (0..nodes)
-        .map(NodeId)
-        .find(|node| sim.node_view(*node).data.iter().any(|field| field.name.starts_with("lock ")));
+    let locked = (0..nodes).map(NodeId).find(|node| {
+        sim.node_view(*node).data.iter().any(|field| field.name.as_str().starts_with("lock "))
+    });
     match locked {
         Some(node) => Err(format!("no progress: {node} still holds a lock")),
         None => Ok(()),
@@ -171,7 +171,7 @@ pub fn messages_are_as_the_formula_says(subject: Subject, within: fn(u16, u32) -
             let formulas = sim.formulas();
             let is_it = |text: &str| text.starts_with("messages of a commit");
             let formula = formulas.iter().find(|formula| is_it(formula.text)).unwrap();
-            let said: u32 = formula.filled.split_once(' ').unwrap().0.parse().unwrap();
+            let said: u32 = formula.filled.as_str().split_once(' ').unwrap().0.parse().unwrap();
             // The client's request and its answer are no messages between nodes.
             let sent = sim.messages_sent() - 2;
             assert_eq!(sent, said - within(nodes, count), "{header}");

@@ -45,7 +45,10 @@ fn a_sweep_finds_what_a_rule_prevents() {
         let scenario = text::parse(&format!("protocol written {name}\n")).unwrap();
         let without = [scenario.sheet().rule(rule).unwrap()];
         let failure = sweep_seed_of(&scenario, seed, &without).unwrap().failure.unwrap_or_default();
-        assert!(failure.starts_with(&format!("violated {invariant}: ")), "{name}: {failure:?}");
+        assert!(
+            failure.as_str().starts_with(&format!("violated {invariant}: ")),
+            "{name}: {failure:?}"
+        );
     }
 }
 
@@ -55,7 +58,7 @@ fn every_example_starts_with_one_node_or_gives_its_own_reason() {
     for Example { name, source, .. } in examples() {
         match text::parse(&format!("protocol written {name}\nnodes 1\nrun 2000\nexpect all hold")) {
             Ok(scenario) => assert_eq!(transcript::report(&scenario).failures, [""; 0], "{name}"),
-            Err(error) => assert!(source.contains(&error.message), "{name}: {error}"),
+            Err(error) => assert!(source.contains(error.message.as_str()), "{name}: {error}"),
         }
     }
 }

@@ -8,8 +8,7 @@ use consensus_playground::model::ids::{ClientId, Endpoint, NodeId};
 use consensus_playground::model::operation::Operation;
 use consensus_playground::protocol::Protocol;
 use consensus_playground::protocols::gossip::Gossip;
-use consensus_playground::world::World;
-use consensus_playground::world::{Schedule, Status};
+use consensus_playground::world::{Schedule, Status, World};
 use proptest::collection::vec;
 use proptest::prelude::*;
 
@@ -127,7 +126,7 @@ fn a_fan_out_is_that_many_different_partners() {
     let settings = |fan_out: u32| [2, 0, fan_out, 100, 0, 0, 1, 0];
     assert_eq!(Gossip.refuses(3, &settings(2)), None);
     let words = Gossip.refuses(3, &settings(3)).unwrap();
-    assert!(words.contains("has only 2 others"), "{words}");
+    assert!(words.as_str().contains("has only 2 others"), "{words}");
 }
 
 #[test]
@@ -135,7 +134,7 @@ fn the_formulas_tell_the_numbers_of_this_cluster() {
     let settings = |kept_ms: u32| [2, 1, 1, 100, kept_ms, 0, 1, 0];
     let filled = |kept_ms| -> Vec<(String, bool)> {
         let formulas = Gossip.formulas(100, &settings(kept_ms));
-        formulas.into_iter().map(|formula| (formula.filled, formula.holds)).collect()
+        formulas.into_iter().map(|formula| (formula.filled.to_string(), formula.holds)).collect()
     };
     assert_eq!(filled(0)[0], ("7 + 5 = 12 for n = 100, f = 1".to_owned(), true));
     assert_eq!(filled(0)[1], ("for ever ≥ 2400 ms".to_owned(), true));

@@ -7,8 +7,7 @@ use consensus_playground::model::action::ActionKind;
 use consensus_playground::model::ids::{ClientId, NodeId};
 use consensus_playground::model::operation::Operation;
 use consensus_playground::scenario::text;
-use consensus_playground::world::Schedule;
-use consensus_playground::world::World;
+use consensus_playground::world::{Schedule, World};
 use proptest::collection::vec;
 use proptest::prelude::*;
 
@@ -68,7 +67,7 @@ fn walk(header: &str, seed: u64) -> Option<(&'static str, String)> {
         }
         if let Some(violation) = sim.violations().first() {
             let id = SUBJECT.sheet().invariants[usize::from(violation.invariant)].id;
-            return Some((id, violation.why.clone()));
+            return Some((id, violation.why.clone().to_string()));
         }
     }
     None

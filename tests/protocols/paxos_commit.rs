@@ -62,8 +62,8 @@ fn clusters_without_enough_acceptors_are_refused() {
     assert_eq!(PaxosCommit.refuses(3, &[0, 1, 200]), None);
     assert_eq!(PaxosCommit.refuses(5, &[0, 2, 200]), None);
     let why = PaxosCommit.refuses(3, &[0, 2, 200]).unwrap();
-    assert!(why.contains("2F + 1 = 5"), "{why}");
-    assert!(PaxosCommit.refuses(2, &[0, 0, 200]).unwrap().contains("three nodes"));
+    assert!(why.as_str().contains("2F + 1 = 5"), "{why}");
+    assert!(PaxosCommit.refuses(2, &[0, 0, 200]).unwrap().as_str().contains("three nodes"));
 }
 
 #[test]

@@ -81,7 +81,7 @@ fn what_cannot_be_is_refused_with_the_reason() {
         assert_eq!(PrimaryBackup.refuses(nodes, &settings), None);
         settings[usize::from(sheet.setting(setting).unwrap())] = value;
         let words = PrimaryBackup.refuses(nodes, &settings).unwrap_or_default();
-        assert!(words.contains(why), "{setting} {value}: {words}");
+        assert!(words.as_str().contains(why), "{setting} {value}: {words}");
     }
 }
 
@@ -99,7 +99,7 @@ fn the_formulas_say_what_each_synchrony_survives() {
         let formulas = world(&format!("nodes 4\nset {set}")).formulas();
         assert_eq!((formulas[0].filled.as_str(), formulas[0].holds), ("3 ≥ 2 + 1", true));
         assert_eq!((formulas[1].filled.as_str(), formulas[1].holds), (awaited, holds), "{set}");
-        assert!(formulas[1].meaning.contains(says), "{set}: {}", formulas[1].meaning);
+        assert!(formulas[1].meaning.as_str().contains(says), "{set}: {}", formulas[1].meaning);
     }
 }
 

@@ -8,8 +8,7 @@ use consensus_playground::history::staleness;
 use consensus_playground::model::action::ActionKind;
 use consensus_playground::protocol::Protocol;
 use consensus_playground::protocols::quorum::Quorum;
-use consensus_playground::world::Schedule;
-use consensus_playground::world::World;
+use consensus_playground::world::{Schedule, World};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use stdx::stable_hash::{Purpose, draw};
@@ -77,11 +76,11 @@ fn impossible_sizes_are_refused_with_the_reason_and_weak_ones_are_not() {
     let refusal = |nodes: u16, n: u32, r: u32, w: u32| {
         Quorum.refuses(nodes, &[n, r, w, 0, 0, 100, 150]).unwrap_or_default()
     };
-    assert!(refusal(4, 5, 2, 2).contains("N = 5"));
-    assert!(refusal(5, 3, 4, 2).contains("R = 4"));
-    assert!(refusal(5, 3, 2, 4).contains("W = 4"));
-    assert!(refusal(5, 0, 2, 6).contains("W = 6"), "N = 0 is all five");
-    assert!(refusal(2, 3, 1, 1).contains("there are 2"));
+    assert!(refusal(4, 5, 2, 2).as_str().contains("N = 5"));
+    assert!(refusal(5, 3, 4, 2).as_str().contains("R = 4"));
+    assert!(refusal(5, 3, 2, 4).as_str().contains("W = 4"));
+    assert!(refusal(5, 0, 2, 6).as_str().contains("W = 6"), "N = 0 is all five");
+    assert!(refusal(2, 3, 1, 1).as_str().contains("there are 2"));
     for (n, r, w) in [(3, 2, 2), (3, 1, 1), (5, 5, 1), (0, 5, 5)] {
         assert_eq!(refusal(5, n, r, w), "", "N = {n}, R = {r}, W = {w}");
     }
@@ -91,11 +90,11 @@ fn impossible_sizes_are_refused_with_the_reason_and_weak_ones_are_not() {
 fn formulas_say_with_numbers_whether_quorums_meet() {
     let formulas = |r, w, quorum| Quorum.formulas(5, &[3, r, w, 1, quorum, 100, 150]);
     let strong = formulas(2, 2, 0);
-    assert_eq!((&*strong[0].filled, strong[0].holds), ("2 + 2 > 3", true));
-    assert_eq!((&*strong[1].filled, strong[1].holds), ("2 · 2 > 3", true));
+    assert_eq!((strong[0].filled.as_str(), strong[0].holds), ("2 + 2 > 3", true));
+    assert_eq!((strong[1].filled.as_str(), strong[1].holds), ("2 · 2 > 3", true));
     let weak = formulas(2, 1, 1);
     assert!(!weak[0].holds && !weak[1].holds);
-    assert!(weak[0].meaning.contains("sloppy"), "{}", weak[0].meaning);
+    assert!(weak[0].meaning.as_str().contains("sloppy"), "{}", weak[0].meaning);
 }
 
 #[test]
@@ -284,6 +283,6 @@ fn two_reads_during_a_put(repair: &str, states: u64) -> Option<Finding> {
 fn a_read_may_miss_what_an_earlier_one_found_unless_gets_repair_first() {
     let found = two_reads_during_a_put("after-answer", 40_000);
     let Some(Finding::Violation { why, .. }) = found else { panic!("new, then old") };
-    assert!(why.contains("after it had already read x=1"), "{why}");
+    assert!(why.as_str().contains("after it had already read x=1"), "{why}");
     assert_eq!(two_reads_during_a_put("before-answer", 60_000), None);
 }

@@ -6,8 +6,7 @@ use std::ops::RangeInclusive;
 
 use consensus_playground::model::ids::NodeId;
 use consensus_playground::scenario::text;
-use consensus_playground::world::Schedule;
-use consensus_playground::world::World;
+use consensus_playground::world::{Schedule, World};
 use proptest::collection::vec;
 use proptest::prelude::*;
 
@@ -50,7 +49,7 @@ fn without_releasing_its_own_lock_nobody_is_answered() {
     let (place, _) = SUBJECT.rule("release-own-lock");
     let failures: BTreeSet<String> = (1..=60)
         .filter_map(|seed| SUBJECT.sweep(seed, &[place]).failure)
-        .map(|failure| failure.split(':').next().unwrap().to_owned())
+        .map(|failure| failure.as_str().split(':').next().unwrap().to_owned())
         .collect();
     assert_eq!(failures.into_iter().collect::<Vec<_>>(), ["no progress"]);
 }
@@ -155,7 +154,10 @@ fn a_read_takes_as_many_accesses_as_the_formula_says() {
             let formulas = sim.formulas();
             let said =
                 formulas.iter().find(|formula| formula.text.starts_with("accesses")).unwrap();
-            assert_eq!(said.filled.split_once(' ').unwrap().0, field(&sim, 2, "accesses issued"));
+            assert_eq!(
+                said.filled.as_str().split_once(' ').unwrap().0,
+                field(&sim, 2, "accesses issued")
+            );
         }
     }
 }
@@ -169,16 +171,20 @@ fn a_writer_paused_in_the_middle_holds_up_readers_whatever_the_protocol() {
              deliver n2->n1\ndeliver n1->n2\npause n2\ninvoke B get x to n3\nrun 20000\n\
              expect reply B open\nresume n2\nrun 1000\nexpect reply B new\nexpect all hold"
         ));
-        assert!(sim.formulas().iter().all(|formula| !formula.meaning.contains("wait for nobody")));
+        assert!(
+            sim.formulas()
+                .iter()
+                .all(|formula| !formula.meaning.as_str().contains("wait for nobody"))
+        );
     }
 }
 
 #[test]
 fn clusters_without_a_reader_are_refused() {
     let wrong = text::parse("protocol shared_memory\nnodes 2").unwrap_err();
-    assert!(wrong.message.contains('3'), "{wrong}");
+    assert!(wrong.message.as_str().contains('3'), "{wrong}");
     let wrong = text::parse("protocol shared_memory\nset words 0").unwrap_err();
-    assert!(wrong.message.contains("a number from 1 to 8"), "{wrong}");
+    assert!(wrong.message.as_str().contains("a number from 1 to 8"), "{wrong}");
 }
 
 proptest! {

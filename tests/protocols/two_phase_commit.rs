@@ -110,7 +110,7 @@ fn after_a_lost_disk_the_coordinator_takes_no_new_transaction_for_an_old_one() {
 #[test]
 fn two_nodes_are_no_bank() {
     let why = TwoPhaseCommit.refuses(2, &[0, 150, 100, 200]).unwrap();
-    assert!(why.contains("three nodes"), "{why}");
+    assert!(why.as_str().contains("three nodes"), "{why}");
     assert_eq!(TwoPhaseCommit.refuses(3, &[0, 150, 100, 200]), None);
 }
 

@@ -81,7 +81,10 @@ fn a_leader_shows_the_start_of_its_read_queue() {
     ] {
         run.step(steps).unwrap();
         let fields = run.node("n1").unwrap().volatile;
-        assert_eq!(fields.iter().find(|it| it.name == "queue").map(|it| &*it.value), expected);
+        assert_eq!(
+            fields.iter().find(|it| it.name == "queue").map(|it| it.value.as_str()),
+            expected
+        );
     }
 }
 

@@ -59,7 +59,7 @@ fn a_handler_that_fails_is_shown_at_its_line_and_leaves_the_node_as_it_was() {
     let [violation] = world.violations() else { panic!("{:?}", world.violations()) };
     let sheet = world.sheet();
     assert_eq!(sheet.invariants[usize::from(violation.invariant)].id, "no-failure");
-    assert!(violation.why.starts_with("n1 failed: line 5, column "), "{}", violation.why);
+    assert!(violation.why.as_str().starts_with("n1 failed: line 5, column "), "{}", violation.why);
 }
 
 #[test]
@@ -68,7 +68,7 @@ fn several_texts_run_side_by_side() {
         |by: u32| format!("disk(count = 0)\ndef command_add(node):\n    my.count += {by}\n");
     let [one, other] = [1, 10].map(|by| world(&source(by), "command n1 add n1\ncommand n1 add n1"));
     let count = |world: &World| world.node_view(NodeId(0)).durable[0].value.clone();
-    assert_eq!((count(&one), count(&other)), ("2".to_owned(), "20".to_owned()));
+    assert_eq!((count(&one), count(&other)), ("2".into(), "20".into()));
 }
 
 #[test]
@@ -82,7 +82,7 @@ fn what_a_program_draws_is_the_same_in_every_replay_and_differs_with_the_seed() 
     assert_eq!(drawn(1), drawn(1));
     assert_ne!(drawn(1), drawn(2));
     let numbers: std::collections::BTreeSet<String> =
-        drawn(1).trim_matches(['[', ']']).split(", ").map(str::to_owned).collect();
+        drawn(1).as_str().trim_matches(['[', ']']).split(", ").map(str::to_owned).collect();
     assert_eq!(numbers.len(), 3, "{numbers:?}");
 }
 
@@ -98,7 +98,7 @@ fn a_crash_keeps_the_disk_alone_and_a_disk_can_be_given() {
     world(source, steps);
     let wrong = text::parse(&format!("protocol written\ndisk n1 trem = 4\nprogram\n{source}"));
     let error = wrong.unwrap_err();
-    assert!(error.message.contains("no field “trem”; did you mean “term”?"), "{error}");
+    assert!(error.message.as_str().contains("no field “trem”; did you mean “term”?"), "{error}");
     assert_eq!((error.line, error.column), (2, 9));
 }
 
@@ -125,7 +125,7 @@ fn a_wrong_text_is_told_at_its_line_with_the_nearest_name() {
     let source = "disk(term = 0)\n\ndef client_get(client, key):\n    reply(client, my.trem)\n";
     let error = program::read(source).unwrap_err();
     assert_eq!((error.line, error.column), (4, 22), "{error}");
-    assert!(error.message.contains("did you mean “term”?"), "{error}");
+    assert!(error.message.as_str().contains("did you mean “term”?"), "{error}");
     // Within a scenario the line is that of the scenario.
     let error = text::parse(&format!(
         "protocol written\nnodes 3\n\n  program\n\n  {}",
@@ -141,7 +141,7 @@ fn a_wrong_text_is_told_at_its_line_with_the_nearest_name() {
     ] {
         let error = program::read(source).unwrap_err();
         assert_eq!(error.line, line, "{error}");
-        assert!(error.message.contains(words), "{error}");
+        assert!(error.message.as_str().contains(words), "{error}");
     }
 }
 
@@ -159,7 +159,7 @@ fn a_scenario_says_which_text_it_means_and_in_which_version() {
     ] {
         let error = text::parse(source).unwrap_err();
         assert_eq!(error.line, line, "{error}");
-        assert!(error.message.contains(words), "{error}");
+        assert!(error.message.as_str().contains(words), "{error}");
     }
 }
 
@@ -233,8 +233,11 @@ fn the_same_run_is_replayed_with_another_text() {
     // Sentences about another course of things are not told of this one.
     assert_eq!((other.cursor().length, other.notes().len()), (1, 1));
     let why = other.divergence().unwrap();
-    assert!(why.starts_with("From step 2 on the run goes another way: the end, not "), "{why}");
-    assert!(why.contains("Left out: `deliver n1->n2 Told` is impossible now"), "{why}");
+    assert!(
+        why.as_str().starts_with("From step 2 on the run goes another way: the end, not "),
+        "{why}"
+    );
+    assert!(why.as_str().contains("Left out: `deliver n1->n2 Told` is impossible now"), "{why}");
     let later =
         |text: &str| text.replace("set_timer(\"election\", 150", "set_timer(\"election\", 170");
     let election = Session::from_text("protocol written election\n\nrun 600\n").unwrap();
@@ -245,8 +248,8 @@ fn the_same_run_is_replayed_with_another_text() {
         .unwrap()
         .to_owned();
     assert!(
-        why.starts_with("From step 1 on the run goes another way: timeout n")
-            && why.contains(" ms, not at "),
+        why.as_str().starts_with("From step 1 on the run goes another way: timeout n")
+            && why.as_str().contains(" ms, not at "),
         "{why}"
     );
     let error = session.rewritten("disk(count = )\n").err().unwrap();
@@ -267,7 +270,11 @@ fn a_liar_stays_one_and_forges_no_signature() {
         (&format!("{voted}\n{certificate}"), "expected one of: Propose(0, 'tea', ())"),
         ("written\nprogram\ndef obsolete_Vote():\n    pass", "needs a handler “on_Vote”"),
     ] {
-        assert!(refusal(steps).is_some_and(|said| said.contains(words)), "{:?}", refusal(steps));
+        assert!(
+            refusal(steps).is_some_and(|said| said.as_str().contains(words)),
+            "{:?}",
+            refusal(steps)
+        );
     }
     let second = "lie n1 n3 Propose(0, 'tea', ())\nsettle\ncrash n3";
     assert_eq!(refusal(&format!("{voted}\n{second}\n{certificate}")), None);

@@ -27,7 +27,9 @@ fn answered(answer: &str) -> String {
 
 fn verdict(source: &str) -> String {
     match assignment::read(source).and_then(|task| assignment::review(&task)) {
-        Ok(unmet) => unmet.first().map_or("passed".to_owned(), |first| first.message.clone()),
+        Ok(unmet) => {
+            unmet.first().map_or("passed".to_owned(), |first| first.message.clone().to_string())
+        }
         Err(error) => error.to_string(),
     }
 }

@@ -16,7 +16,7 @@ fn ticking(steps: &str, body: &str) -> String {
 fn assert_refused(source: &str, reason: &str) {
     let error = Session::from_text(source).err().expect("it is refused");
     assert_eq!((error.line, &*error.code), (Some(4), "bound"), "{error}");
-    assert!(error.message.ends_with(reason), "{error}");
+    assert!(error.message.as_str().ends_with(reason), "{error}");
     let (report, end) = transcript::report_with_end(&text::parse(source).unwrap());
     assert_eq!(end, Some((1, 0)));
     assert!(report.failures[0].contains(reason), "{:?}", report.failures);
@@ -48,7 +48,7 @@ fn an_edit_that_is_too_costly_keeps_the_run_up_to_the_bound_and_says_why() {
     let mut after = before.rewritten(source.split_once("program\n").unwrap().1).unwrap();
     let why = after.divergence().unwrap();
     assert!(
-        why.ends_with("the rest of `run 100`: at most 100000000 units of work in a run."),
+        why.as_str().ends_with("the rest of `run 100`: at most 100000000 units of work in a run."),
         "{why}"
     );
     let (cursor, timeline) = (after.cursor(), after.timeline_mut());

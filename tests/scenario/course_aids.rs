@@ -29,7 +29,7 @@ fn following_the_hints_solves_every_challenge() {
             let mut search = explore::open(&text::parse(&run).unwrap(), &request).unwrap();
             search.advance(u64::MAX);
             let found = search.run().unwrap().unwrap_or_else(|| panic!("no hint after\n{run}"));
-            run += &explore::tell(search.scenario(), &found).unwrap().lines[0];
+            run += explore::tell(search.scenario(), &found).unwrap().lines[0].as_str();
             run.push('\n');
         }
     }
@@ -75,5 +75,8 @@ fn each_step_names_the_step_that_needs_it() {
     assert_eq!(needs, expected);
     assert_eq!(reasons[3].missed, ["one-vote-a-term"]);
     assert_eq!(reasons[3].sent, ["Vote"]);
-    assert_eq!((reasons[4].node.as_deref(), &*reasons[4].changes[0].value), (Some("n1"), "leader"));
+    assert_eq!(
+        (reasons[4].node.as_deref(), reasons[4].changes[0].value.as_str()),
+        (Some("n1"), "leader")
+    );
 }

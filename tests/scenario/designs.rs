@@ -68,7 +68,7 @@ fn a_step_must_fit_its_handler() {
         ("choose n1 0 at once", "expected start"),
     ] {
         let error = parse(line).unwrap_err();
-        assert!(error.line == 2 && error.message.contains(words), "{line}: {error}");
+        assert!(error.line == 2 && error.message.as_str().contains(words), "{line}: {error}");
     }
 }
 

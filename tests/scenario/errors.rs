@@ -14,7 +14,8 @@ fn complaints(rows: &[Row]) -> String {
             Ok(_) => Some(format!("accepted: {body:?}")),
             Err(error) => {
                 let place = (error.line, error.column) == (*line, *column);
-                let says = error.message.contains(part) && !error.message.contains('\n');
+                let says =
+                    error.message.as_str().contains(part) && !error.message.as_str().contains('\n');
                 (!place || !says)
                     .then(|| format!("{body:?}, {line}:{column}, {part:?}: got {error}"))
             }
@@ -41,7 +42,7 @@ fn the_first_line_names_a_known_protocol() {
     ] {
         let error = text::parse(source).unwrap_err();
         assert_eq!((error.line, error.column), (line, column), "{source:?}: {error}");
-        assert!(error.message.contains(part), "{source:?}: {error}");
+        assert!(error.message.as_str().contains(part), "{source:?}: {error}");
     }
 }
 
@@ -225,22 +226,22 @@ fn an_impossible_step_is_told_with_its_line() {
             panic!("accepted: {body}");
         };
         assert_eq!(error.line, Some(line), "{body:?}: {error}");
-        assert!(error.message.contains(part), "{body:?}: {error}");
+        assert!(error.message.as_str().contains(part), "{body:?}: {error}");
     }
 }
 
 #[test]
 fn texts_words_and_numbers_have_bounds() {
     let long = "protocol raft\n".to_owned() + &"# x\n".repeat(TEXT_BYTES_MAX / 4);
-    assert!(text::parse(&long).unwrap_err().message.contains("at most 262144 bytes"));
+    assert!(text::parse(&long).unwrap_err().message.as_str().contains("at most 262144 bytes"));
     let note = format!("protocol raft\nnote {}", "x".repeat(WORDS_BYTES_MAX + 1));
-    assert!(text::parse(&note).unwrap_err().message.contains("at most 2000 bytes"));
+    assert!(text::parse(&note).unwrap_err().message.as_str().contains("at most 2000 bytes"));
     let steps = "protocol raft\n".to_owned() + &"settle\n".repeat(10_001);
     let error = text::parse(&steps).unwrap_err();
     assert_eq!(error.line, 10_002);
-    assert!(error.message.contains("at most 10000 steps"), "{error}");
+    assert!(error.message.as_str().contains("at most 10000 steps"), "{error}");
     for number in ["99999999999999999999999", "1e9", "0x10", "1_000", "-0", "１"] {
         let error = text::parse(&format!("protocol raft\nrun {number}")).unwrap_err();
-        assert!(error.message.contains(number), "{error}");
+        assert!(error.message.as_str().contains(number), "{error}");
     }
 }

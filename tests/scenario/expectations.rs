@@ -6,8 +6,7 @@ use consensus_playground::protocols::REGISTRY;
 use consensus_playground::scenario::expect::check;
 use consensus_playground::scenario::{Expectation, Scenario, Step, text};
 use consensus_playground::timeline::{BranchId, Timeline};
-use consensus_playground::world::workload;
-use consensus_playground::world::{Status, WorkloadConditions, World};
+use consensus_playground::world::{Status, WorkloadConditions, World, workload};
 
 fn after(source: &str) -> World {
     let timeline = Timeline::open(text::parse(source).unwrap()).unwrap();
@@ -18,7 +17,7 @@ fn after(source: &str) -> World {
 fn holds(world: &World, line: &str) -> Result<(), String> {
     let source = format!("protocol {}\nnodes 3\nclients 3\nexpect {line}\n", world.sheet().id);
     match &text::parse(&source).unwrap().steps[..] {
-        [Step::Expect(expectation)] => check(world, expectation),
+        [Step::Expect(expectation)] => check(world, expectation).map_err(|why| why.to_string()),
         other => panic!("{line}: {other:?}"),
     }
 }
@@ -48,7 +47,7 @@ fn the_commit_index_and_the_log_are_known_however_long_the_log_is() {
 fn committed_field(world: &World, node: NodeId) -> u64 {
     let view = world.node_view(node);
     let field = view.volatile.iter().find(|field| field.name == "commit index");
-    field.unwrap().value.parse().unwrap()
+    field.unwrap().value.as_str().parse().unwrap()
 }
 
 fn last_place(world: &World, node: NodeId) -> u64 {

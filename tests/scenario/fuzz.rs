@@ -76,7 +76,7 @@ fn try_all(source: &str) -> Result<(), TestCaseError> {
         Err(error) => {
             let lines = source.lines().count().max(1) as u32;
             prop_assert!(error.line >= 1 && error.line <= lines, "{}", error);
-            prop_assert!(!error.message.contains('\n'), "{}", error);
+            prop_assert!(!error.message.as_str().contains('\n'), "{}", error);
         }
     }
     Ok(())

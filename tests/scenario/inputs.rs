@@ -183,7 +183,7 @@ fn a_wrong_address_names_its_mistake() {
         ("#v1.GwAEcmFmdAMB?utm_source=x", "cut off"),
     ] {
         let error = check_address(address).unwrap_err();
-        assert!(error.contains(message), "{address}: {error}");
+        assert!(error.as_str().contains(message), "{address}: {error}");
     }
 }
 
@@ -194,13 +194,15 @@ fn exports_open_by_their_link_or_their_text() {
     let open = |export: serde_json::Value| run_in(Kind::Export, &export.to_string());
     assert_eq!(open(json!({ "version": 1, "link": packed })), Ok(run(source)));
     assert_eq!(open(json!({ "version": 1, "link": null, "scenario": source })), Ok(run(source)));
-    assert!(open(json!({ "version": 2, "link": packed })).unwrap_err().contains("version 2"));
-    assert!(run_in(Kind::Export, "{\n\"version\": 1,").unwrap_err().contains("line 2"));
+    assert!(
+        open(json!({ "version": 2, "link": packed })).unwrap_err().as_str().contains("version 2")
+    );
+    assert!(run_in(Kind::Export, "{\n\"version\": 1,").unwrap_err().as_str().contains("line 2"));
     assert_eq!(
         run_in(Kind::Replay, &format!("<a href=\"https://a.org/#{packed}\">")),
         Ok(run(source))
     );
-    assert!(run_in(Kind::Replay, "<p>").unwrap_err().contains("no link"));
+    assert!(run_in(Kind::Replay, "<p>").unwrap_err().as_str().contains("no link"));
 }
 
 #[test]

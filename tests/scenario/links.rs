@@ -218,24 +218,29 @@ fn content_beyond_its_bounds_is_refused() {
         other => panic!("expected it to be invalid, found {other:?}"),
     };
     let steps = |bytes: &[u8]| wrong(&[&[0, 0, 0x20, 1], bytes].concat());
-    assert!(wrong(&[0, 77]).contains("the protocol has number 77"));
-    assert!(wrong(&[0, 0, 0x80, 0x80, 0x80, 2]).contains("newer"));
-    assert!(wrong(&[7, 0, 0]).contains("flags"));
-    assert!(wrong(&[0, 0, 0, 9]).contains("1 byte more"));
-    assert!(wrong(&[0, 0, 0x02, 102]).contains("from 1 to 101"), "102 nodes");
-    assert!(steps(&[6, 8]).contains("there is no n9"), "{}", steps(&[6, 8]));
-    assert!(steps(&[1, 0]).contains("never a step"), "a message by its id");
-    assert!(steps(&[5, 0, 2]).contains("the timer has number 2"));
-    assert!(steps(&[0x40, 3, b'a', b'\n', b'b']).contains("step 1: the note has a line break"));
-    assert!(steps(&[0x40, 0]).contains("expected some words"), "a note of none");
-    assert!(steps(&[0x40, 2, b' ', b'a']).contains("step 1, “note  a”"), "a note with a margin");
-    assert!(steps(&[20, 1, 0, 3, b'a', b' ', b'b', 1, b'c']).contains("put a b c"));
+    assert!(wrong(&[0, 77]).as_str().contains("the protocol has number 77"));
+    assert!(wrong(&[0, 0, 0x80, 0x80, 0x80, 2]).as_str().contains("newer"));
+    assert!(wrong(&[7, 0, 0]).as_str().contains("flags"));
+    assert!(wrong(&[0, 0, 0, 9]).as_str().contains("1 byte more"));
+    assert!(wrong(&[0, 0, 0x02, 102]).as_str().contains("from 1 to 101"), "102 nodes");
+    assert!(steps(&[6, 8]).as_str().contains("there is no n9"), "{}", steps(&[6, 8]));
+    assert!(steps(&[1, 0]).as_str().contains("never a step"), "a message by its id");
+    assert!(steps(&[5, 0, 2]).as_str().contains("the timer has number 2"));
+    assert!(
+        steps(&[0x40, 3, b'a', b'\n', b'b']).as_str().contains("step 1: the note has a line break")
+    );
+    assert!(steps(&[0x40, 0]).as_str().contains("expected some words"), "a note of none");
+    assert!(
+        steps(&[0x40, 2, b' ', b'a']).as_str().contains("step 1, “note  a”"),
+        "a note with a margin"
+    );
+    assert!(steps(&[20, 1, 0, 3, b'a', b' ', b'b', 1, b'c']).as_str().contains("put a b c"));
     let bomb = miniz_oxide::deflate::compress_to_vec(&vec![0; 5_000_000], 10);
-    assert!(wrong(&[&[1][..], &bomb].concat()).contains("unfold"));
+    assert!(wrong(&[&[1][..], &bomb].concat()).as_str().contains("unfold"));
     let mut many = vec![0, 0x20, 0x91, 0x4E];
     many.resize(many.len() + bounds::STEPS_MAX + 1, 0x53);
     let many = miniz_oxide::deflate::compress_to_vec(&many, 10);
-    assert!(wrong(&[&[1][..], &many].concat()).contains("at most 10000"));
+    assert!(wrong(&[&[1][..], &many].concat()).as_str().contains("at most 10000"));
 }
 
 #[test]
@@ -310,7 +315,7 @@ fn a_query_says_what_it_can_and_what_is_wrong() {
         match from_query(query) {
             Err(LinkError::Parameter { name: found, what: message }) => {
                 assert_eq!(found, name, "{query}");
-                assert!(message.contains(what), "{query}: {message}");
+                assert!(message.as_str().contains(what), "{query}: {message}");
             }
             other => panic!("{query}: {other:?}"),
         }
@@ -342,7 +347,7 @@ fn a_replay_that_differs_says_at_which_action() {
     recorded.fingerprint ^= 1;
     recorded.digests[5] ^= 1;
     let found = short.divergence(&recorded).unwrap();
-    assert!(found.contains("first at action 6 of 8"), "{found}");
+    assert!(found.as_str().contains("first at action 6 of 8"), "{found}");
 
     // A long run has fewer digests than actions, and the answer is a stretch.
     let long = open("raft/leader-crash");
@@ -350,6 +355,6 @@ fn a_replay_that_differs_says_at_which_action() {
     recorded.fingerprint ^= 1;
     recorded.digests[10] ^= 1;
     let found = long.divergence(&recorded).unwrap();
-    assert!(found.contains("first between actions 50 and 55 of"), "{found}");
+    assert!(found.as_str().contains("first between actions 50 and 55 of"), "{found}");
     assert_eq!(long.divergence(&record(&long)), None);
 }

@@ -59,7 +59,10 @@ fn a_mistake_in_a_block_has_its_line_and_what_was_expected() {
         let source = format!("protocol raft\n{blocks}");
         let error =
             validate_blocks(&text::parse(&source).unwrap(), &Blocks::of_text(&source)).unwrap_err();
-        assert!(error.line == line && error.message.contains(expected), "{blocks}: {error}");
+        assert!(
+            error.line == line && error.message.as_str().contains(expected),
+            "{blocks}: {error}"
+        );
     }
 }
 

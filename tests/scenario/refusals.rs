@@ -31,7 +31,7 @@ fn an_impossible_setting_is_refused_in_a_text_with_its_line() {
     for (protocol, nodes, id, value, reason) in IMPOSSIBLE {
         let source = format!("protocol {protocol}\nnodes {nodes}\n\nset {id} {value}\n");
         let error = text::parse(&source).unwrap_err();
-        assert!(error.message.contains(reason), "{source}{error}");
+        assert!(error.message.as_str().contains(reason), "{source}{error}");
         assert_eq!(error.line, 4, "{source}{error}");
         let shown = Session::from_text(&source).err().unwrap();
         assert_eq!((shown.kind, shown.line), ("text", Some(4)), "{source}");
@@ -66,7 +66,7 @@ fn what_the_page_changes_is_refused_and_the_session_stays() {
         let session = Session::from_text(&format!("protocol {protocol}\nnodes {nodes}\n")).unwrap();
         let before = session.text();
         let error = session.changed(&format!("set {id} {value}")).unwrap_err();
-        assert!(error.message.contains(reason), "{protocol} {id}: {error}");
+        assert!(error.message.as_str().contains(reason), "{protocol} {id}: {error}");
         assert_eq!(session.text(), before);
     }
 }
@@ -85,12 +85,14 @@ fn no_protocol_takes_no_nodes_or_runs_with_its_fewest_and_most_refused() {
         let (low, high) = sheet.nodes_range;
         assert!(low >= 1 && high >= low, "{}", sheet.id);
         let of = |nodes: u16| text::parse(&format!("protocol {}\nnodes {nodes}\n", sheet.id));
-        assert!(of(0).unwrap_err().message.contains(&format!("from {low} to {high}")));
-        assert!(of(high + 1).unwrap_err().message.contains(&format!("from {low} to {high}")));
+        assert!(of(0).unwrap_err().message.as_str().contains(&format!("from {low} to {high}")));
+        assert!(
+            of(high + 1).unwrap_err().message.as_str().contains(&format!("from {low} to {high}"))
+        );
         // Between its bounds a protocol may need other settings, and then it says which.
         for nodes in [low, high] {
             if let Err(error) = of(nodes) {
-                assert!(error.message.len() > 20, "{} {nodes}: {error}", sheet.id);
+                assert!(error.message.as_str().len() > 20, "{} {nodes}: {error}", sheet.id);
             }
         }
         assert!(text::parse(&format!("protocol {}\n", sheet.id)).is_ok(), "{}", sheet.id);

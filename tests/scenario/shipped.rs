@@ -120,7 +120,7 @@ fn a_link_holds_the_scenario_and_replays_to_the_same_run() {
         ensure(decoded == link, "the link holds something else")?;
         let replayed = open(&decoded.scenario);
         let divergence = replayed.divergence(&decoded.recorded.unwrap());
-        divergence.map_or(Ok(()), Err)
+        divergence.map_or(Ok(()), |why| Err(why.to_string()))
     });
 }
 

@@ -123,7 +123,10 @@ fn mistakes_are_reported_with_their_line() {
         ("partition n1 C", 2, "there is no client C"),
     ] {
         let error = text::parse(&format!("protocol raft\n{lines}\n")).unwrap_err();
-        assert!(error.line == number && error.message.contains(message), "{lines}: {error}");
+        assert!(
+            error.line == number && error.message.as_str().contains(message),
+            "{lines}: {error}"
+        );
     }
 }
 

@@ -350,7 +350,7 @@ fn a_run_too_long_for_a_link_says_so() {
     }
     let error = session.link(true).unwrap_err();
     assert_eq!((error.kind, error.code.as_str()), ("bound", "too-long"));
-    assert!(error.message.contains("at most 10000"), "{}", error.message);
+    assert!(error.message.as_str().contains("at most 10000"), "{}", error.message);
 }
 
 #[test]

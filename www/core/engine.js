@@ -6,7 +6,6 @@ import init, * as glue from "../../pkg/consensus_playground.js";
 import { failDownload } from "../lib/build.js";
 import { compiled, textOf } from "../lib/files.js";
 
-let isStarted = false;
 /** @type {Map<string, Promise<WebAssembly.Module>>} */
 const fetching = new Map();
 /** @type {Map<string, WebAssembly.Module>} */
@@ -17,14 +16,7 @@ const subjects = new Map();
 export const userModules = new Map();
 
 /** Loads the core; tells what it exports. */
-export async function start() {
-  const exports = await init({ module_or_path: compiled("pkg/consensus_playground_bg.wasm") });
-  isStarted = true;
-  return exports;
-}
-
-/** The template and the values of a text of the core; none before the core runs. @param {string} english */
-export const templateOf = (english) => (isStarted ? glue.wordingOf(english) : []);
+export const start = () => init({ module_or_path: compiled("pkg/consensus_playground_bg.wasm") });
 
 /**
  * Begins to fetch a protocol's code, so that it is there when it is asked for.

@@ -5,7 +5,8 @@ import { lookUp } from "../i18n/i18n.js";
 import { DownloadError, isOutdated, reload } from "../lib/build.js";
 
 /** @typedef {import("./types.js").CoreError} CoreError */
-/** @typedef {{language: import("../i18n/i18n.js").Language, t: import("../locale/keys.js").Translate, say: (text: string) => string}} Translating */
+/** @typedef {import("./phrase.js").Phrase} Phrase */
+/** @typedef {{language: import("../i18n/i18n.js").Language, t: import("../locale/keys.js").Translate, translated: (phrase: Phrase) => string}} Translating */
 
 /** @typedef {typeof import("./playground.js").engine} Engine */
 
@@ -43,13 +44,16 @@ function messageOf(error) {
   return String(/** @type {{message?: unknown} | null} */ (error)?.message ?? error);
 }
 
+/** The message of an error, with its parts if it is the core's. @param {unknown} error @returns {Phrase} */
+export const phraseOf = (error) => Object(error).phrase ?? messageOf(error);
+
 /**
  * Why something failed, in the page's language where it has words for that.
  * @param {Translating} page
  * @param {unknown} error
  */
 export function whyOf(page, error) {
-  return isLost(error) ? page.t(isOutdated ? "page.updated" : "page.lost") : page.say(messageOf(error));
+  return isLost(error) ? page.t(isOutdated ? "page.updated" : "page.lost") : page.translated(phraseOf(error));
 }
 
 /**
@@ -58,8 +62,8 @@ export function whyOf(page, error) {
  * @param {Translating} page
  * @param {{code: string, message: string}} reason
  */
-export function reasonWords(page, { code, message }) {
-  return lookUp(page.language, `refusal.${code}`) ?? page.say(message);
+export function reasonWords(page, reason) {
+  return lookUp(page.language, `refusal.${reason.code}`) ?? page.translated(phraseOf(reason));
 }
 
 /** @type {WeakMap<object, () => unknown>} */

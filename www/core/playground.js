@@ -2,7 +2,7 @@
 // additions: a fetched module is installed when a call needs it, also after a panic, and the result is translated.
 
 import { Playground as Core, lastPanic, panicOnPurpose } from "../../pkg/consensus_playground.js";
-import { callCore, fetchMore, fetchPart, templateOf } from "./engine.js";
+import { callCore, fetchMore, fetchPart } from "./engine.js";
 import { fieldsOf } from "./fields.js";
 
 /**
@@ -95,4 +95,4 @@ export class Playground extends Methods {
 }
 
 /** What a page needs of the core. Tests of the page panic on purpose. */
-export const engine = { Playground, fetchMore, fetchPart, lastPanic, panicOnPurpose, wordingOf: templateOf };
+export const engine = { Playground, fetchMore, fetchPart, lastPanic, panicOnPurpose };

@@ -1,14 +1,15 @@
 // The round trips of a scenario's text that the core rounds.
 
-import { roundingNotes as notesOf } from "../../pkg/consensus_playground.js";
+import { Playground, roundingNotes as notesOf } from "../../pkg/consensus_playground.js";
 import { callCoreAsync } from "./engine.js";
+import { inPhrases } from "./phrase.js";
 
-/** The core's notes, in English. A text without a fraction fetches no module for them. @param {string} text */
+/** The core's notes. A text without a fraction fetches no module for them. @param {string} text */
 export async function roundingNotes(text) {
-  return /\brtt\s.*\.\d/.test(text) ? callCoreAsync(() => notesOf(text)) : [];
+  return /\brtt\s.*\.\d/.test(text) ? callCoreAsync(() => inPhrases(Playground, () => notesOf(text))) : [];
 }
 
-/** @param {{say(text: string): string, toast(text: string): void}} page @param {string} text */
+/** @param {{translated(phrase: import("./phrase.js").Phrase): string, toast(text: string): void}} page @param {string} text */
 export async function noteRounding(page, text) {
-  for (const note of await roundingNotes(text)) page.toast(page.say(note));
+  for (const note of await roundingNotes(text)) page.toast(page.translated(note));
 }

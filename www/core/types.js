@@ -6,7 +6,6 @@
 /** @typedef {import("../../src/page/types.js").LogCell} LogCell */
 /** @typedef {import("../../src/page/types.js").LogView} LogView */
 /** @typedef {import("../../src/page/types.js").NodeView} NodeView */
-/** @typedef {import("../../src/page/types.js").Card} Card */
 /** @typedef {import("../../src/page/types.js").NextView} NextAction */
 /** @typedef {import("../../src/page/types.js").TimerFrame} TimerState */
 /** @typedef {import("../../src/page/types.js").NodeFrame} NodeState */
@@ -32,9 +31,10 @@
  */
 
 /**
- * An error, of the core or of the page itself, which knows no line.
+ * An error, of the core or of the page itself, which knows no line. `phrase` is the message with its parts.
+ * @typedef {import("./phrase.js").Phrase} Phrase
  * @typedef {import("../../src/page/types.js").SessionError} SessionError
- * @typedef {Omit<SessionError, "line" | "column"> & Partial<SessionError>} CoreError
+ * @typedef {Omit<SessionError, "line" | "column"> & Partial<SessionError> & {phrase?: Phrase}} CoreError
  */
 
 /**

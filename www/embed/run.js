@@ -3,7 +3,7 @@
 
 import { prefersReducedMotion } from "../lib/theme.js";
 import { nodeName } from "../run/names.js";
-import { isCoreError, isLost, lostKeys } from "../core/errors.js";
+import { isCoreError, isLost, lostKeys, whyOf } from "../core/errors.js";
 import { isOutdated, reload } from "../lib/build.js";
 import { fill, h, icon } from "../lib/dom.js";
 import { callCoreAsync, isMoreThere } from "../core/engine.js";
@@ -524,7 +524,7 @@ export class Player {
     const message = isAway
       ? app.t(what)
       : isOurs
-        ? app.say(error.message)
+        ? whyOf(app, error)
         : (app.engine.lastPanic() ?? (error instanceof Error ? error.message : String(error)));
     const place =
       isOurs && error.line ? ` (${app.t("error.place", { line: error.line, column: error.column ?? 1 })})` : "";

@@ -63,29 +63,20 @@ export async function fetchWords(language) {
   ]);
 }
 
-/** Templates and values by their English text, from workers: each has a core of its own. @type {Map<string, string[]>} */
-const fromWorkers = new Map();
-
-/** Keeps the templates that came with a worker's message. @param {{wordings?: Map<string, string[]>}} message */
-export function learn({ wordings }) {
-  wordings?.forEach((wording, text) => fromWorkers.set(text, wording));
-}
-
 /**
  * Lets a playground, or a page, say what the core says in the language of the page that shows it, whatever
  * that becomes meanwhile. Where its words cannot be fetched, it goes on in English.
- * @param {{language: Language, engine?: {wordingOf?: (english: string) => string[], fetchPart?: (id: string) => unknown}}} page
+ * @param {{language: Language, engine?: object & {fetchPart?: (id: string) => unknown}}} page
  * @param {any} target
  * @param {string} [protocol] whose words it needs beside those of all
  */
 export async function attachTranslator(page, target, protocol) {
-  const wordingOf = (/** @type {string} */ text) => fromWorkers.get(text) ?? page.engine?.wordingOf?.(text) ?? [];
   for (let language = ""; language !== page.language;) {
     language = page.language;
     target.translator =
       language === "zh"
         ? await Promise.all([import("./messages.js"), page.engine?.fetchPart?.("texts")])
-            .then(([{ translatorOf }]) => translatorOf(textOf, wordingOf, protocol))
+            .then(([{ translatorOf }]) => translatorOf(textOf, protocol))
             .catch(() => null)
         : null;
   }

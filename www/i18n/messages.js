@@ -2,9 +2,11 @@
 // each text, "{0} voted for {1}"; the template is looked up, and each value is translated in turn. Tables are files
 // below words/, one for each protocol and one for all, fetched only for those who read Chinese.
 //
-// The core marks the texts for people in its answers (src/model/text.rs). Everything else is notation or data.
+// Only the phrases in the core's answers are texts for people. Everything else is notation or data.
 
-/** @typedef {import("../../src/page/types.js").Phrase} Phrase */
+import { inEnglish, inPhrases } from "../core/phrase.js";
+
+/** @import { Phrase } from "../core/phrase.js" */
 
 /**
  * @typedef {object} Table
@@ -16,21 +18,6 @@
  */
 
 /**
- * @typedef {(english: string) => string[]} WordingOf the template of a text, followed by its values; or nothing
- */
-
-/**
- * @typedef {object} Text a text for people; where a plain string stands in for one, it is never looked up
- * @property {string} [english]
- * @property {Phrase} [phrase] replaces the following properties, in a text that no released type holds
- * @property {string} [template]
- * @property {string} [separator] between the values of a list, which has no template
- * @property {(Text | string)[]} [values]
- * @property {boolean} [isName] a name of the protocol, which is translated even if a client's key is spelled alike
- * @property {Text | string} [full] the text that this one shortens
- */
-
-/**
  * @typedef {object} Core the translator's part of a run in the core
  * @property {() => import("../../src/page/types.js").Sheet} sheet
  * @property {() => string[]} newUserWords
@@ -39,8 +26,8 @@
 
 /** The template of a name with its value. */
 const FIELD = "{0} {1}";
-/** The separators of lists, the outer one first, with their Chinese. @type {Record<string, string>} */
-const SEPARATORS = { " · ": " · ", ", ": "，" };
+/** The Chinese of the separators of lists. @type {Record<string, string>} */
+const SEPARATORS = { " · ": " · ", ", ": "，", "; ": "；", " ": " " };
 const LETTER = /[a-z]/i;
 
 /** Between the pieces of a text, in both languages. A shorter form of the text may be one piece. */
@@ -63,9 +50,6 @@ export function addFallback({ words }) {
 /** The keys, values and site names of each run. They outlive a change of language. @type {WeakMap<Core, Set<string>>} */
 const userWords = new WeakMap();
 
-/** @param {Text | string} text */
-const englishOf = (text) => (typeof text === "string" ? text : (text.english ?? ""));
-
 /** Python source names its holes, and the core numbers them. @param {string} template */
 const withBareHoles = (template) => template.replace(/\{\w+\}/g, "{}");
 
@@ -81,12 +65,22 @@ const checksum = (text) =>
 /** An error quotes its input. @type {IsData} */
 const isQuoted = (template, hole) => template.includes(`“{${hole}}”`);
 
+/** A phrase in which the single words of a user are data. @param {Phrase} phrase @param {IsData} isData @returns {Phrase} */
+function withData(phrase, isData) {
+  if (typeof phrase === "string" || !phrase.values) return phrase;
+  const { template } = phrase;
+  const values = phrase.values.map((value, hole) => {
+    const isWord = typeof value === "object" && !value.template && !value.english.includes(" ");
+    return isWord && template && isData(template, hole) ? value.english : withData(value, isData);
+  });
+  return { ...phrase, values };
+}
+
 export class Translator {
   /** @type {Map<string, string>} */
   #words = new Map();
   /** @type {Table["sources"]} */
   #sources;
-  #wordingOf;
   /**
    * The run, with the words of its clients and of a user's source code.
    * @type {{core?: Core, data: Set<string>, source: Set<string>, sourceWordsRead: number}}
@@ -95,12 +89,8 @@ export class Translator {
   /** The names of ids. @type {Record<string, string>} */
   names = {};
 
-  /**
-   * @param {WordingOf} wordingOf
-   * @param {Table[]} tables the first one that knows a word says it
-   */
-  constructor(wordingOf, ...tables) {
-    this.#wordingOf = wordingOf;
+  /** @param {Table[]} tables the first one that knows a word says it */
+  constructor(...tables) {
     for (const { names, words, sources } of tables.reverse()) {
       this.#sources ??= sources;
       Object.assign(this.names, names);
@@ -111,7 +101,7 @@ export class Translator {
   /** A translator that falls back on a feature's table, and that says ids by their names. @param {Table} table */
   with(table) {
     const own = { names: this.names, words: Object.fromEntries(this.#words), sources: this.#sources };
-    const translator = new Translator(this.#wordingOf, own, table, { names: {}, words: this.names });
+    const translator = new Translator(own, table, { names: {}, words: this.names });
     translator.#run = this.#run;
     return translator;
   }
@@ -121,7 +111,7 @@ export class Translator {
     if (this.#run.core === core) return this;
     const data = userWords.get(core) ?? new Set();
     userWords.set(core, data);
-    const translator = new Translator(this.#wordingOf);
+    const translator = new Translator();
     translator.#words = this.#words;
     translator.#sources = this.#sources;
     translator.names = this.names;
@@ -156,22 +146,16 @@ export class Translator {
    */
   call(method, values) {
     const core = Object(this.#run.core);
-    let answer;
-    core.constructor.answerInPhrases(true);
-    try {
-      answer = core[method](...values);
-    } finally {
-      core.constructor.answerInPhrases(false);
-    }
+    const answer = inPhrases(core.constructor, () => core[method](...values));
     if (typeof answer !== "object") return answer;
     this.#readUserWords(core);
     return this.view(method === "sheet" ? this.#withNames(answer) : answer);
   }
 
-  /** Adds what only a translated sheet needs: the names of its ids, and the “t” of “T2”. @param {{period: Text}} sheet */
+  /** Adds what only a translated sheet needs: the names of its ids, and the “t” of “T2”. @param {{period: Phrase}} sheet */
   #withNames(sheet) {
     const names = Object.entries(this.names).filter(([id]) => !this.#run.source.has(id.replaceAll("-", " ")));
-    return { ...sheet, names: Object.fromEntries(names), letter: englishOf(sheet.period).slice(0, 1) };
+    return { ...sheet, names: Object.fromEntries(names), letter: inEnglish(sheet.period).slice(0, 1) };
   }
 
   /**
@@ -181,60 +165,27 @@ export class Translator {
    */
   view(view) {
     if (typeof view !== "object" || view === null || ArrayBuffer.isView(view)) return view;
-    if ("english" in view) return view.phrase ? this.phrase(view.phrase) : this.#text(view);
+    if ("english" in view) return this.#text(view);
     for (const key of Object.keys(view)) view[key] = this.view(view[key]);
     return view;
   }
 
   /**
-   * Translates a plain string of a released call: an error, a verdict or a worker's report.
-   * @param {string} english
+   * Translates a phrase that came without a run's answer, such as that of an error or of a worker's report. A string
+   * is looked up as a whole.
+   * @param {Phrase} phrase
    * @param {IsData} [isData]
    */
-  say(english, isData = isQuoted) {
-    return this.#text(this.#recovered(english, isData));
+  translated(phrase, isData = isQuoted) {
+    return this.#text(typeof phrase === "string" ? { english: phrase } : withData(phrase, isData));
   }
 
-  /**
-   * Translates a phrase that the page also reads in English.
-   * @param {Phrase} phrase
-   */
-  phrase(phrase) {
-    return this.#text(this.#ofPhrase(phrase));
-  }
-
-  /** @param {Phrase} phrase @returns {Text} */
-  #ofPhrase(phrase) {
-    if (typeof phrase === "string") return this.#recovered(phrase, () => false);
-    return { template: phrase.plural ?? phrase.template, values: phrase.values.map((value) => this.#ofPhrase(value)) };
-  }
-
-  /**
-   * Asks the core how it made a plain string.
-   * @param {string} english
-   * @param {IsData} isData
-   * @returns {Text}
-   */
-  #recovered(english, isData) {
-    const [template, ...parts] = this.#wordingOf(english);
-    if (template === undefined) {
-      const separator = Object.keys(SEPARATORS).find((it) => english.includes(it));
-      const members = separator ? english.split(separator) : [];
-      return { english, separator, values: members.map((member) => this.#recovered(member, isData)) };
-    }
-    const values = parts.map((part, hole) => {
-      const value = this.#recovered(part, isData);
-      return !value.template && !part.includes(" ") && isData(template, hole) ? part : value;
-    });
-    return { english, template, values };
-  }
-
-  /** @param {Text | string} text */
+  /** @param {Phrase} text */
   #isLiteral(text) {
     if (typeof text === "string") return LETTER.test(text);
     const { data, source } = this.#run;
-    if (source.size > 0 && text.english && text.template && source.has(withBareHoles(text.template))) return true;
-    return source.has(englishOf(text)) || (!text.isName && data.has(englishOf(text)));
+    if (source.size > 0 && text.template && source.has(withBareHoles(text.template))) return true;
+    return source.has(inEnglish(text)) || (!text.isName && data.has(inEnglish(text)));
   }
 
   /** @param {string} english */
@@ -244,16 +195,16 @@ export class Translator {
 
   /**
    * A text that no table knows stays as it is.
-   * @param {Text | string} text
+   * @param {Phrase} text
    * @returns {string}
    */
   #text(text) {
-    const english = englishOf(text);
+    const english = inEnglish(text);
     if (typeof text === "string" || this.#isLiteral(text)) return english;
     const { template, separator, values = [], full } = text;
     const whole = values.some((value) => this.#isLiteral(value)) ? undefined : this.#entry(english);
     let own = whole ?? english;
-    if (whole === undefined && template) own = this.#sentence(template, values, text.english);
+    if (whole === undefined && template) own = this.#sentence(template, values, english);
     if (whole === undefined && separator) own = this.#list(separator, values);
     return full && own === english ? this.#shortened(english, full) : own;
   }
@@ -261,19 +212,17 @@ export class Translator {
   /**
    * An entry that spells out a value comes first: "rule {0} off" before "rule {0} {1}".
    * @param {string} template
-   * @param {(Text | string)[]} values
-   * @param {string} [english]
+   * @param {Phrase[]} values
+   * @param {string} english
    */
   #sentence(template, values, english) {
     // "granted yes" is a field, not a case of "{0} yes".
-    const isNamed = template === FIELD && this.#words.has(englishOf(values[0]));
+    const isNamed = template === FIELD && this.#words.has(inEnglish(values[0]));
     const special = (isNamed ? [values[0]] : values).flatMap((value, hole) =>
-      this.#isLiteral(value) || (typeof value === "object" && value.english === undefined)
-        ? []
-        : [template.split(`{${hole}}`).join(englishOf(value))],
+      this.#isLiteral(value) ? [] : [template.split(`{${hole}}`).join(inEnglish(value))],
     );
     const chinese = [...special, template].map((key) => this.#entry(key)).find((entry) => entry !== undefined);
-    if (chinese === undefined && english !== undefined) {
+    if (chinese === undefined) {
       if (template === FIELD) return this.#field(values[0], values[1]);
       // A template of signs alone needs no entry.
       if (LETTER.test(template)) return english;
@@ -284,38 +233,40 @@ export class Translator {
   /**
    * A list without a known member keeps its commas, too.
    * @param {string} separator
-   * @param {(Text | string)[]} members
+   * @param {Phrase[]} members
    */
   #list(separator, members) {
     const translations = members.map((member) => this.#text(member));
-    const isKnown = translations.some((translation, index) => translation !== englishOf(members[index]));
+    const isKnown = translations.some((translation, index) => translation !== inEnglish(members[index]));
     return translations.join(isKnown ? SEPARATORS[separator] : separator);
   }
 
   /**
    * Translates a name with its value. After a name that stays, a single word stays too.
-   * @param {Text | string} name
-   * @param {Text | string} value
+   * @param {Phrase} name
+   * @param {Phrase} value
    */
   #field(name, value) {
     const [saidName, saidValue] = [this.#text(name), this.#text(value)];
-    if (saidName !== englishOf(name)) return saidName + (CHINESE_FIRST.test(saidValue) ? "：" : " ") + saidValue;
-    // The field “token 1” and the phrase “token {0}” read alike, and the core remembers only the later one's template.
+    if (saidName !== inEnglish(name)) return saidName + (CHINESE_FIRST.test(saidValue) ? "：" : " ") + saidValue;
+    // The entry “token {0}” also serves the field “token 1”.
     const phrase = /^\d+$/.test(saidValue) && !this.#isLiteral(name) && this.#entry(`${saidName} {0}`);
     if (phrase) return filled(phrase, () => saidValue);
-    return `${saidName} ${englishOf(value).includes(" ") ? saidValue : englishOf(value)}`;
+    return `${saidName} ${inEnglish(value).includes(" ") ? saidValue : inEnglish(value)}`;
   }
 
   /**
    * Translates a shorter form that has no entry. A piece of the full text becomes the same piece of the translation,
    * and an English abbreviation becomes the whole translation.
    * @param {string} short
-   * @param {Text | string} full
+   * @param {Phrase} full
    */
   #shortened(short, full) {
     const translation = this.#text(full);
-    if (translation === englishOf(full) || translation.includes(short) || !/[a-z]{2}/i.test(short)) return short;
-    const [english, chinese] = [englishOf(full), translation].map((text) => text.split(PIECES));
+    if (translation === inEnglish(full) || translation.includes(short) || !/[a-z]{2}/i.test(short)) return short;
+    const [, value] = translation.split(/ = (.*)/);
+    if (value && inEnglish(full).endsWith(` = ${short}`)) return value;
+    const [english, chinese] = [inEnglish(full), translation].map((text) => text.split(PIECES));
     return (english.length === chinese.length && chinese[english.indexOf(short)]) || translation;
   }
 }
@@ -377,15 +328,14 @@ const speakers = new Map();
 /**
  * The translator for a protocol's words and the common ones.
  * @param {TextOf} textOf
- * @param {WordingOf} wordingOf
  * @param {string} [protocol]
  */
-export function translatorOf(textOf, wordingOf, protocol) {
+export function translatorOf(textOf, protocol) {
   const key = protocol ?? "";
   let translator = speakers.get(key);
   if (!translator) {
     translator = Promise.all([...(protocol ? [tableOf(protocol, textOf)] : []), tableOf("common", textOf)]).then(
-      (found) => new Translator(wordingOf, ...found),
+      (found) => new Translator(...found),
     );
     translator.catch(() => speakers.delete(key));
     speakers.set(key, translator);

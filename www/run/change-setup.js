@@ -2,7 +2,7 @@
 // of a table's cell. The former run can be brought back.
 
 import { callCoreAsync } from "../core/engine.js";
-import { isCoreError } from "../core/errors.js";
+import { isCoreError, whyOf } from "../core/errors.js";
 import { prefersReducedMotion } from "../lib/theme.js";
 
 /** @typedef {import("./run-page.js").RunPage & {savedRuns?: import("./saved-runs.js").SavedRuns}} RunPage */
@@ -64,7 +64,7 @@ async function replaceRun(page, field, textOf) {
     formerRuns.set(page, all.slice(-FORMER_MAX));
     page.undo.push(() => takeBack(page), all[all.length - 1].isModified);
   } catch (error) {
-    if (isCoreError(error)) return page.say(error.message);
+    if (isCoreError(error)) return whyOf(page, error);
     page.fail(error);
     return "";
   }

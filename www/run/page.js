@@ -2,6 +2,7 @@
 
 import { isCoreError, whyOf } from "../core/errors.js";
 import { withNames } from "../core/node-names.js";
+import { inEnglish } from "../core/phrase.js";
 import { attachTranslator, fetchWords, keepLanguage, pick, translate } from "../i18n/i18n.js";
 import { startLanguage } from "../i18n/start-language.js";
 import { Emitter } from "../lib/events.js";
@@ -90,7 +91,7 @@ export class Page extends Emitter {
 
   /** Shows an error of the core as a toast, and any other as a failure. @param {unknown} error */
   reportError(error) {
-    if (isCoreError(error)) this.toast(this.say(error.message), "bad");
+    if (isCoreError(error)) this.toast(whyOf(this, error), "bad");
     else this.fail(error);
   }
 
@@ -141,12 +142,12 @@ export class Page extends Emitter {
   }
 
   /**
-   * Translates a message of the core into the page's language.
-   * @param {string} text
+   * A phrase of the core in the page's language. A run translates its own answers; this is for all others.
+   * @param {import("../core/phrase.js").Phrase} phrase
    * @param {import("../i18n/messages.js").IsData} [isData]
    */
-  say(text, isData) {
-    return (this.runs()[0]?.playground.translator ?? this.translator)?.say(text, isData) ?? text;
+  translated(phrase, isData) {
+    return (this.runs()[0]?.playground.translator ?? this.translator)?.translated(phrase, isData) ?? inEnglish(phrase);
   }
 
   /** Fetches a language, remembers the choice, and switches to it. @param {"en"|"zh"} language */

@@ -1,7 +1,7 @@
 // The run that a user works with: opening it, acting in it, and rebuilding it after a panic of the core.
 
 import { fetchLinkReader, fetchMore, fetchPart, fetchProtocol, isMoreThere, scenarioText } from "../core/engine.js";
-import { isCoreError, reasonWords, withRetry } from "../core/errors.js";
+import { isCoreError, reasonWords, whyOf, withRetry } from "../core/errors.js";
 import { attachTranslator } from "../i18n/i18n.js";
 import { Simulation } from "./simulation.js";
 import { DONE, inSlices, replayed, reportCut } from "./slices.js";
@@ -336,7 +336,7 @@ export class Run extends Simulation {
       const reason = this.playground.can(action);
       return reason ? page.withNames(reasonWords(page, reason)) : null;
     } catch (error) {
-      if (isCoreError(error)) return page.say(error.message);
+      if (isCoreError(error)) return whyOf(page, error);
       page.fail(error);
       return "";
     }

@@ -2,7 +2,7 @@
 
 import { callCoreAsync } from "../core/engine.js";
 import { isCoreError } from "../core/errors.js";
-import { phraseText } from "../core/phrase.js";
+import { withNames } from "../core/node-names.js";
 import { joinSentences } from "./step-caption.js";
 
 /**
@@ -61,8 +61,8 @@ export class SituationWatch {
     [this.#frame, this.#situation, this.#isPending] = [frame, null, false];
     try {
       const { sentences, failure, isSettled, isPending } = playground.situation(page.language === "zh");
-      const text = joinSentences(sentences.map((sentence) => phraseText(playground, sentence)));
-      if (text) this.#situation = { text, failure: failure ? phraseText(playground, failure) : "", isSettled };
+      const text = joinSentences(sentences.map((sentence) => withNames(playground, sentence)));
+      if (text) this.#situation = { text, failure: failure ? withNames(playground, failure) : "", isSettled };
       this.#isPending = isPending;
       if (isPending) page.invalidate();
     } catch (error) {

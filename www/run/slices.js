@@ -70,5 +70,5 @@ export async function replayed(page, begin, isObsolete) {
 
 /** Says why a run is shorter than its scenario. @param {Page} page @param {string} cut */
 export function reportCut(page, cut) {
-  page.toast(cut ? page.t("toast.bound", { why: page.say(cut) }) : page.t("toast.stopped"), "bad");
+  page.toast(cut ? page.t("toast.bound", { why: cut }) : page.t("toast.stopped"), "bad");
 }

@@ -1,13 +1,12 @@
 // The caption of one step, as a paused page and an exported picture show it.
 
 import { plain } from "../core/names.js";
-import { inEnglish, phraseText } from "../core/phrase.js";
+import { withNames } from "../core/node-names.js";
 import { addWords } from "../i18n/i18n.js";
 import english from "../locale/en.caption.js";
 import { authorText } from "./notes.js";
 
 /**
- * @import { Phrase } from "../../src/page/types.js"
  * @import { Note, Playground } from "../core/types.js"
  * @import { CaptionContent } from "./caption.js"
  * @typedef {Pick<import("./run.js").Run, "playground" | "frame" | "about" | "sheet" | "note">} Source
@@ -19,8 +18,8 @@ addWords(english, () => import("../locale/zh.caption.js"));
 /** Chinese punctuation includes its own space. @param {(string | undefined)[]} sentences */
 export const joinSentences = (sentences) => sentences.filter(Boolean).join(" ").replaceAll("。 ", "。");
 
-/** Sentences that differ only in numbers, nodes and clients have one pattern. @param {Phrase} text */
-const patternOf = (text) => inEnglish(text).replace(/n\d+((, | and |–)n\d+)*|\d+|\b[A-Z]\b/g, "#");
+/** Sentences that differ only in numbers, nodes and clients have one pattern. @param {string} text */
+const patternOf = (text) => text.replace(/n\d+( ?(,|and|[–，、和]) ?n\d+)*|\d+|\b[A-Z]\b/g, "#");
 
 /** Null at step 0, and if the core's part `sentence` could not be fetched. @param {Playground} playground @param {number} index */
 function sentenceAt(playground, index) {
@@ -36,16 +35,16 @@ function sentenceAt(playground, index) {
 export function sentenceCaption({ playground, sheet, frame }, texts, index) {
   const sentence = sentenceAt(playground, index);
   if (!sentence) return { text: frame.last.text };
-  const say = (/** @type {Phrase | null} */ phrase) => (phrase ? phraseText(playground, phrase) : "");
-  const why = say(sentence.violation);
+  const named = (/** @type {string | null} */ text) => withNames(playground, text ?? "");
+  const why = named(sentence.violation);
   // A second chip would crowd out the sentence. The Rules panel marks all rules of a step.
   const rule = sentence.rules.find(({ isMissed }) => isMissed) ?? sentence.rules.at(0);
   return {
-    text: joinSentences([say(sentence.text), why && texts.t("caption.violation", { why })]),
-    marked: say(sentence.marked),
+    text: joinSentences([named(sentence.text), why && texts.t("caption.violation", { why })]),
+    marked: named(sentence.marked),
     pattern: sentence.isSignificant ? patternOf(sentence.text) : undefined,
     mood: sentence.violation ? "bad" : undefined,
-    changes: sentence.changes.map((change) => ({ id: change.id, old: say(change.old), new: say(change.new) })),
+    changes: sentence.changes.map((change) => ({ id: change.id, old: named(change.old), new: named(change.new) })),
     rule: rule && chipOf(rule, sheet, texts),
   };
 }

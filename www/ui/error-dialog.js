@@ -1,7 +1,7 @@
 // The dialog for a run that cannot be opened, a lost connection or a panic of the core: what happened, and what the
 // user can do. Nothing else is opened silently.
 
-import { isCoreError, isLost, lostKeys, retry } from "../core/errors.js";
+import { isCoreError, isLost, lostKeys, retry, whyOf } from "../core/errors.js";
 import { isOutdated } from "../lib/build.js";
 import { fill, h, icon } from "../lib/dom.js";
 import { manualLink, topicOf } from "./manual.js";
@@ -34,7 +34,7 @@ export function createErrorDialog(host, page, notices) {
       return { title, content: [h("p", null, what)], choices: [[button, goOn], stay] };
     }
     if (!isCoreError(error)) return notices.panic(h("pre", { class: "panic", lang: "en" }, panicMessage(error)));
-    const message = page.say(error.message);
+    const message = whyOf(page, error);
     const { title, content, choices } = notices.refusal(error, message.slice(0, 1).toUpperCase() + message.slice(1));
     const nothingOpened = h(
       "p",

@@ -1,6 +1,7 @@
 // The report of a search, for the editor and the explorer: each property with its verdict, what was assumed and what
 // was not tried, and how much of the source ran.
 
+import { inEnglish } from "../core/phrase.js";
 import { pageSettings } from "../lib/query.js";
 import { pageAddress } from "../lib/root.js";
 import { addStyles } from "../lib/workers.js";
@@ -25,7 +26,7 @@ export function caveatList(app, search) {
   const address = `${pageAddress()}${pageSettings()}#${deadEnd}`;
   const toDeadEnd = deadEnd && html`<a href=${address} target="_blank">${app.t("report.deadEnd")}</a>`;
   const item = (/** @type {(typeof shown)[number]} */ { kind, text, inconclusive }) =>
-    html`<li class=${inconclusive ? "warn" : ""}>${app.say(text)} ${kind === "dead-end" && toDeadEnd}</li>`;
+    html`<li class=${inconclusive ? "warn" : ""}>${app.translated(text)} ${kind === "dead-end" && toDeadEnd}</li>`;
   return shown.length > 0 && html`<ul class="explore-caveats">${shown.map(item)}</ul>`;
 }
 
@@ -68,15 +69,16 @@ export function reportView(app, search, goTo) {
         ${icon(ICONS[/** @type {keyof typeof ICONS} */ (verdict)], 26)}
         <b>${named(name, line)}</b>
         <strong>${app.t(`report.verdict.${words}`, { states: number(view.distinct) })}</strong>
-        <span>${app.t(`report.kind.${kind}`)} ${text && `· ${app.say(text)}`}</span>
+        <span>${app.t(`report.kind.${kind}`)} ${text && `· ${app.translated(text)}`}</span>
       </li>`;
   };
   const chips = (/** @type {"tried" | "notTried"} */ name, /** @type {string[]} */ texts) =>
     texts.length > 0 &&
     html`<dt>${app.t(`report.${name}`)}</dt><dd class=${name}>${texts.map((text) => html`<span>${text}</span>`)}</dd>`;
   // The sentences on the budget have the words of the command line, so chips take their place.
-  const said = (/** @type {string[]} */ texts) =>
-    texts.filter((text) => !report.budgetSentences.includes(text)).map((text) => app.say(text));
+  const ofBudget = report.budgetSentences.map(inEnglish);
+  const said = (/** @type {typeof notTried} */ texts) =>
+    texts.filter((text) => !ofBudget.includes(inEnglish(text))).map((text) => app.translated(text));
   const absent = [...report.absentKinds.map((kind) => kindWords(app, kind)), ...said(notTried)];
   const assumed = said(assumptions).map((text) => html`<li>${text}</li>`);
   const most = Math.max(1, ...handlers.map(({ count }) => count));

@@ -1,8 +1,8 @@
 // The steps of a found run in words: the event, its effect, and the later step that needs it.
 
+import { inEnglish } from "../core/phrase.js";
 import { addWords } from "../i18n/i18n.js";
 import english from "../locale/en.steps.js";
-import { translated } from "../core/phrase.js";
 // Registers the Chinese of the steps' sentences.
 import "../run/sentences.js";
 
@@ -23,12 +23,13 @@ const FORMS = [
   /^(?<verb>crash|restart|lose-disk) (?<node>\w+)$/,
 ];
 
-/** A line of a scenario as a sentence. @param {RunPage} app @param {string} line */
-export function eventWords(app, line) {
+/** A line of a scenario as a sentence. @param {RunPage} app @param {import("../core/phrase.js").Phrase} phrase */
+export function eventWords(app, phrase) {
+  const line = inEnglish(phrase);
   const parts = FORMS.map((form) => form.exec(line)?.groups).find(Boolean);
-  if (!parts) return app.t("step.other", { line: app.say(line) });
+  if (!parts) return app.t("step.other", { line: app.translated(phrase) });
   if (parts.verb === "choose" && line.endsWith(" at start")) return app.withNames(app.t("step.choose.start", parts));
-  return app.withNames(app.t(`step.${parts.verb}`, { ...parts, timer: app.say(parts.timer ?? "") }));
+  return app.withNames(app.t(`step.${parts.verb}`, { ...parts, timer: app.translated(parts.timer ?? "") }));
 }
 
 /**
@@ -42,7 +43,7 @@ export function reasonWords(app, story, place) {
   if (!reasons[place]) return "";
   const { missed } = reasons[place];
   const sentences = [
-    translated(app.run.playground, story.sentences?.[place] ?? ""),
+    app.translated(story.sentences?.[place] ?? "", () => false),
     missed.length > 0 && app.t("step.missed", { rules: app.run.named(missed) }),
     needWords(app, story, place, 0),
   ];
@@ -60,7 +61,7 @@ function needWords(app, { reasons = [], lines }, place, before) {
   const { neededBy, enables } = reasons[place];
   if (neededBy) return app.t(enables ? "step.enables" : "step.changes", { step: before + neededBy });
   // A loop has no final state.
-  return lines.includes("loop") ? "" : app.t(place === reasons.length - 1 ? "step.last" : "step.end");
+  return lines.map(inEnglish).includes("loop") ? "" : app.t(place === reasons.length - 1 ? "step.last" : "step.end");
 }
 
 /**

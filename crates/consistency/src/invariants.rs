@@ -96,7 +96,7 @@ impl Invariant {
 type CheckResult = Result<(), Verdict>;
 
 fn violated(history: &History, mut culprits: Vec<u32>, why: Phrase) -> CheckResult {
-    let explanation = why.english();
+    let explanation = why;
     compact_sort::numbers(&mut culprits);
     culprits.dedup();
     let ends = culprits.iter().filter_map(|index| history.records[*index as usize].returned);

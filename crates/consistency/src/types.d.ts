@@ -7,7 +7,7 @@ export type AnomalyView = {
 /**
  * The anomaly's name, such as `G-single`.
  */
-name: string,
+name: Phrase,
 /**
  * A more specific name for the anomaly, such as `write skew`, if it has one.
  */
@@ -39,7 +39,7 @@ markup: string,
  * The translatable strings in the markup. Each is the content of an element with the attribute
  * `data-say`.
  */
-texts: Array<string>,
+texts: Array<Phrase>,
 };
 
 /**
@@ -65,7 +65,7 @@ line: number,
 /**
  * The reason why this transaction must precede the next one in the cycle.
  */
-why: string,
+why: Phrase,
 /**
  * The kind of the dependency that leads to the next transaction, such as `anti-dependency`.
  */
@@ -300,6 +300,11 @@ culprits: string,
 };
 
 /**
+ * A phrase with its parts, which the page translates where it shows it.
+ */
+export type Phrase = string | { english: string };
+
+/**
  * A history's timeline as serialisable data. Lengths are in pixels.
  */
 export type PictureView = {
@@ -389,7 +394,7 @@ state: string,
  * The explanation of a violation or an inconclusive check. For a pass, remarks on input that was
  * not checked.
  */
-why: string,
+why: Phrase,
 /**
  * The operations that together prove the violation, in call order.
  */

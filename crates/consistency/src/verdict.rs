@@ -1,6 +1,8 @@
 //! The limits, progress and result of a check. A check that stops early or does not apply says so, and
 //! never reports that the model holds.
 
+use stdx::Phrase;
+
 /// The time and memory limits of one check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
@@ -48,7 +50,7 @@ pub struct Violation {
     /// this is the earliest such return; otherwise it is the culprits' last.
     pub at: u64,
     /// One sentence that explains the violation.
-    pub explanation: String,
+    pub explanation: Phrase,
     /// The longest legal prefix that the search found before it failed.
     pub longest: Order,
     /// The number of partial orders that the search tried.

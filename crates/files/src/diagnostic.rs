@@ -30,8 +30,8 @@ pub struct Position {
 
 impl Diagnostic {
     /// An error without a position.
-    pub fn new(message: impl Into<String>) -> Self {
-        Diagnostic { message: message.into(), position: None, kind: None }
+    pub fn new(message: impl fmt::Display) -> Self {
+        Diagnostic { message: message.to_string(), position: None, kind: None }
     }
 
     /// Places the error in the file with this text. Column 0 stands for the first word of the line.
@@ -48,6 +48,12 @@ impl Diagnostic {
 
 impl From<String> for Diagnostic {
     fn from(message: String) -> Self {
+        Diagnostic::new(message)
+    }
+}
+
+impl From<stdx::Phrase> for Diagnostic {
+    fn from(message: stdx::Phrase) -> Self {
         Diagnostic::new(message)
     }
 }

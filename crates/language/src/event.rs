@@ -9,7 +9,7 @@ use crate::problem::{Checked, Problem, Spot, perhaps, problem};
 use crate::program::Program;
 use crate::run::{Observer, Run, Stop};
 use crate::value::{Graph, Object, Value};
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// The most values that a node may keep.
 pub const NODE_VALUES_MAX: usize = 10_000;
@@ -234,7 +234,7 @@ pub enum Verdict {
     /// It holds.
     Holds,
     /// It does not; in the program's own words, where it returns a text.
-    Broken(String),
+    Broken(Phrase),
 }
 
 impl Program {
@@ -304,7 +304,7 @@ impl Program {
                 Some(place) => roots[place + 1] = value,
                 None => {
                     let near = perhaps(&field.name, durable.map(|known| &*known.name));
-                    let text = near.after(worded!("a disk has no field “{0}”", field.name));
+                    let text = near.after(phrase!("a disk has no field “{0}”", field.name));
                     return Err(Problem { spot: Spot::default(), text });
                 }
             }

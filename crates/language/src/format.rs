@@ -5,7 +5,7 @@ use crate::run::{Observer, Run};
 use crate::tree::Expression;
 use crate::value::Value;
 use crate::work::TEXT_BYTES_MAX;
-use stdx::worded;
+use stdx::phrase;
 
 /// What follows a value in braces, such as `!r:>8`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -25,7 +25,7 @@ impl Format {
             Some(format) => Ok(format),
             None => problem(
                 spot,
-                worded!(
+                phrase!(
                     "expected {0}, found {1}",
                     "“!r”, “:>8”, “:03d”, “:+”, “:x”, “:b”",
                     format!("“{suffix}”")

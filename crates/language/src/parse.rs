@@ -14,7 +14,7 @@ use crate::token::{Token, split};
 use crate::tree::{Expression, Field, Function, Name, Statement, Target};
 pub(crate) use class::{Class, FieldDefault};
 pub use import::modules;
-use stdx::worded;
+use stdx::phrase;
 
 /// The deepest nesting of blocks and expressions: beyond it a hostile text would exhaust the stack.
 const DEPTH_MAX: u32 = 50;
@@ -277,7 +277,7 @@ impl Parser<'_> {
 
     fn unexpected<T>(&self, expected: &str) -> Checked<T> {
         self.refused()?;
-        problem(self.spot(), worded!("expected {0}, found {1}", expected, self.peek().shown()))
+        problem(self.spot(), phrase!("expected {0}, found {1}", expected, self.peek().shown()))
     }
 
     /// Refuses a word of Python that the language lacks.
@@ -288,7 +288,7 @@ impl Parser<'_> {
         let Token::Name(name) = self.peek() else { return Ok(()) };
         match REFUSED.iter().find(|(word, _)| **word == **name) {
             Some((word, instead)) => {
-                problem(self.spot(), worded!("there is no “{0}”: {1}", word, instead))
+                problem(self.spot(), phrase!("there is no “{0}”: {1}", word, instead))
             }
             None => Ok(()),
         }
@@ -332,7 +332,7 @@ impl Parser<'_> {
 
     fn deeper<T>(&mut self, read: impl FnOnce(&mut Self) -> Checked<T>) -> Checked<T> {
         if self.depth == DEPTH_MAX {
-            return problem(self.spot(), worded!("more than {0} things in one another", DEPTH_MAX));
+            return problem(self.spot(), phrase!("more than {0} things in one another", DEPTH_MAX));
         }
         self.depth += 1;
         let read = read(self);
@@ -345,7 +345,7 @@ impl Parser<'_> {
         self.chain += 1;
         if self.chain > CHAIN_MAX {
             let text =
-                worded!("a chain of more than {0} operators: split the expression", CHAIN_MAX);
+                phrase!("a chain of more than {0} operators: split the expression", CHAIN_MAX);
             return problem(spot, text);
         }
         Ok(())
@@ -462,7 +462,7 @@ impl Parser<'_> {
             }
             let input = self.name("the name of an input")?;
             if inputs.iter().any(|other| other.text == input.text) {
-                return problem(input.spot, worded!("“{0}” stands there twice", input.text));
+                return problem(input.spot, phrase!("“{0}” stands there twice", input.text));
             }
             self.annotation(":")?;
             if self.has_extension("=") {

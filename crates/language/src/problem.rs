@@ -1,8 +1,7 @@
 //! Problems of a program, found while it is read or while it runs, with the place in its text.
 
-use std::fmt;
 use std::sync::Arc;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// A place in a text, counted from one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -19,7 +18,7 @@ pub struct Problem {
     /// The place of the word that is wrong.
     pub spot: Spot,
     /// The sentence.
-    pub text: String,
+    pub text: Phrase,
 }
 
 /// A result that may be a problem. The problem is boxed, since it is rare and results are everywhere.
@@ -27,7 +26,7 @@ pub(crate) type Checked<T> = Result<T, Box<Problem>>;
 
 /// Makes a problem.
 #[cold]
-pub(crate) fn problem<T>(spot: Spot, text: impl Into<String>) -> Checked<T> {
+pub(crate) fn problem<T>(spot: Spot, text: impl Into<Phrase>) -> Checked<T> {
     Err(Box::new(Problem { spot, text: text.into() }))
 }
 
@@ -81,14 +80,16 @@ impl Problem {
     }
 }
 
-impl fmt::Display for Problem {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl Say for Problem {
+    fn said(&self) -> Phrase {
         match self.spot.line {
-            0 => f.write_str(&self.text),
-            line => write!(f, "line {line}, column {}: {}", self.spot.column, self.text),
+            0 => self.text.clone(),
+            line => phrase!("line {0}, column {1}: {2}", line, self.spot.column, self.text),
         }
     }
 }
+
+stdx::printed_as_said!(Problem);
 
 impl std::error::Error for Problem {}
 
@@ -97,9 +98,9 @@ pub struct Suggestion<'a>(Option<&'a str>);
 
 impl Suggestion<'_> {
     /// A complaint with the suggestion at its end.
-    pub fn after(&self, complaint: String) -> String {
+    pub fn after(&self, complaint: Phrase) -> Phrase {
         match self.0 {
-            Some(name) => worded!("{0}; did you mean “{1}”?", complaint, name),
+            Some(name) => phrase!("{0}; did you mean “{1}”?", complaint, name),
             None => complaint,
         }
     }
@@ -130,9 +131,9 @@ mod tests {
     #[test]
     fn the_nearest_name_is_offered_and_a_far_one_is_not() {
         let known = ["term", "voted_for", "votes"];
-        assert_eq!(perhaps("trem", known).after(String::new()), "; did you mean “term”?");
-        assert_eq!(perhaps("vote", known).after(String::new()), "; did you mean “votes”?");
-        assert_eq!(perhaps("leader", known).after(String::new()), "");
+        assert_eq!(perhaps("trem", known).after(Phrase::default()), "; did you mean “term”?");
+        assert_eq!(perhaps("vote", known).after(Phrase::default()), "; did you mean “votes”?");
+        assert_eq!(perhaps("leader", known).after(Phrase::default()), "");
         assert_eq!(distance("elction", "election"), 1);
     }
 }

@@ -6,7 +6,7 @@ use crate::program::{Handler, Program};
 use crate::run::{Observer, Run, Stop};
 use crate::tree::Input;
 use crate::value::{FROZENSET, Graph, Object, Value};
-use stdx::worded;
+use stdx::{Say, phrase};
 
 /// A state of the cluster. Parts that a property does not read may be left empty.
 #[derive(Clone, Copy, Debug, Default)]
@@ -199,21 +199,21 @@ impl Program {
         Ok(match &answer {
             // A text says what is wrong; an empty one says that nothing is.
             Value::Text(text) if text.is_empty() => Verdict::Holds,
-            Value::Text(text) => Verdict::Broken(text.to_string()),
+            Value::Text(text) => Verdict::Broken(text.said()),
             // Python takes these for true, but they are a forgotten `all`, or a verdict with its reason.
             Value::Object(number) if contains_false(run.heap.object(*number)) => {
-                Verdict::Broken(worded!(
+                Verdict::Broken(phrase!(
                     "The function on line {0} returned a collection that contains False; expected True, \
                      False or a reason.",
                     property.line
                 ))
             }
-            Value::None => Verdict::Broken(worded!(
+            Value::None => Verdict::Broken(phrase!(
                 "The function on line {0} returned None; a property that holds returns True.",
                 property.line
             )),
             value if run.is_true(value) => Verdict::Holds,
-            _ => Verdict::Broken(property.about.as_deref().unwrap_or(&property.name).to_owned()),
+            _ => Verdict::Broken(property.about.as_deref().unwrap_or(&property.name).into()),
         })
     }
 }

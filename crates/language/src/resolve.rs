@@ -15,7 +15,7 @@ use crate::tree::{
 };
 use crate::value::Value;
 pub(crate) use call::{no_handler, unknown_keyword};
-use stdx::worded;
+use stdx::phrase;
 
 /// Fields that properties see beside those that a source declares.
 const IMPLIED_FIELDS: [&str; 4] = ["up", "kind", "sender", "receiver"];
@@ -78,7 +78,7 @@ pub(crate) fn resolve(function: &mut Function, known: &mut Known<'_>) {
 }
 
 pub(crate) fn taken(name: &Name) -> Checked<()> {
-    problem(name.spot, worded!("“{0}” has a meaning already: take another name", name.text))
+    problem(name.spot, phrase!("“{0}” has a meaning already: take another name", name.text))
 }
 
 struct Scope<'a, 'k> {
@@ -272,7 +272,7 @@ impl Scope<'_, '_> {
             .dataclasses()
             .flat_map(|it| it.2)
             .chain(program.fields.iter().map(|it| &it.name));
-        let text = worded!("no node, message or dataclass has a field “{0}”", field.text);
+        let text = phrase!("no node, message or dataclass has a field “{0}”", field.text);
         problem(field.spot, perhaps(&field.text, known.map(|it| &**it)).after(text))
     }
 
@@ -291,7 +291,7 @@ impl Scope<'_, '_> {
         }
         self.known.problems.unless_doubtful(&name.text)?;
         let uncalled = || {
-            problem(name.spot, worded!("“{0}” is a function: write “{1}(…)”", name.text, name.text))
+            problem(name.spot, phrase!("“{0}” is a function: write “{1}(…)”", name.text, name.text))
         };
         if self.is_function(&name.text) {
             return uncalled();
@@ -304,7 +304,7 @@ impl Scope<'_, '_> {
         {
             return problem(
                 name.spot,
-                worded!(
+                phrase!(
                     "there is no “{0}” here: a field of the node is “my.{1}”",
                     name.text,
                     name.text
@@ -317,13 +317,13 @@ impl Scope<'_, '_> {
         if *name.text == *"self" {
             return problem(
                 name.spot,
-                worded!("there is no “{0}”: {1}", "self", "the node is “my”"),
+                phrase!("there is no “{0}”: {1}", "self", "the node is “my”"),
             );
         }
         let locals = self.names.iter().map(|(local, _)| &**local);
         let constants = self.known.program.constants.iter().map(|(constant, _)| &**constant);
         let near = perhaps(&name.text, locals.chain(constants));
-        problem(name.spot, near.after(worded!("there is no “{0}” here", name.text)))
+        problem(name.spot, near.after(phrase!("there is no “{0}” here", name.text)))
     }
 
     fn own(&self, field: &Field) -> Checked<()> {
@@ -334,7 +334,7 @@ impl Scope<'_, '_> {
         let fields =
             self.known.node.iter().map(|field| &*self.known.program.names[usize::from(*field)]);
         let near = perhaps(&field.text, fields);
-        let text = near.after(worded!(
+        let text = near.after(phrase!(
             "a node has no field “{0}”: name it in “disk(…)” or “memory(…)”",
             field.text
         ));

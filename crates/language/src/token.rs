@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::format::Format;
 use crate::problem::{Checked, Problem, Spot, problem};
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// A word.
 #[derive(Clone, Debug, PartialEq)]
@@ -40,18 +40,18 @@ const FORMATS_MAX: u32 = 4;
 
 impl Token {
     /// The word as it stands in a sentence.
-    pub fn shown(&self) -> String {
+    pub fn shown(&self) -> Phrase {
         match self {
-            Token::Name(name) => format!("“{name}”"),
-            Token::Int(number) => format!("“{number}”"),
-            Token::Text(_) | Token::FormatStart => "a text".to_owned(),
-            Token::Format(_) | Token::FormatEnd => "“}”".to_owned(),
+            Token::Name(name) => phrase!("“{0}”", name),
+            Token::Int(number) => phrase!("“{0}”", number),
+            Token::Text(_) | Token::FormatStart => "a text".into(),
+            Token::Format(_) | Token::FormatEnd => "“}”".into(),
             Token::Bad(problem) => problem.text.clone(),
-            Token::Mark(mark) => format!("“{mark}”"),
-            Token::Line => "the end of the line".to_owned(),
-            Token::Indent => "an indented line".to_owned(),
-            Token::Dedent => "the end of the block".to_owned(),
-            Token::End => "the end of the source code".to_owned(),
+            Token::Mark(mark) => phrase!("“{0}”", mark),
+            Token::Line => "the end of the line".into(),
+            Token::Indent => "an indented line".into(),
+            Token::Dedent => "the end of the block".into(),
+            Token::End => "the end of the source code".into(),
         }
     }
 }
@@ -178,7 +178,7 @@ impl<'a> Splitter<'a> {
             );
         }
         if self.formats == FORMATS_MAX {
-            return problem(spot, worded!("more than {0} things in one another", FORMATS_MAX));
+            return problem(spot, phrase!("more than {0} things in one another", FORMATS_MAX));
         }
         self.found.push((Token::FormatStart, spot));
         self.formats += 1;
@@ -312,7 +312,7 @@ impl<'a> Splitter<'a> {
             Ok(number) if !is_octal && !word.ends_with('_') && !word.contains("__") => Ok(number),
             _ => problem(
                 spot,
-                worded!("expected a whole number of at most 64 bits, found “{0}”", word),
+                phrase!("expected a whole number of at most 64 bits, found “{0}”", word),
             ),
         }
     }
@@ -374,7 +374,7 @@ impl<'a> Splitter<'a> {
 
     fn mark(&mut self, next: char, spot: Spot) -> Checked<()> {
         let Some(mark) = MARKS.iter().find(|mark| self.rest.starts_with(**mark)) else {
-            return problem(spot, worded!("“{0}” has no meaning here", next));
+            return problem(spot, phrase!("“{0}” has no meaning here", next));
         };
         match *mark {
             "(" | "[" | "{" => self.brackets += 1,
@@ -443,7 +443,7 @@ mod tests {
             let bad = words(source).into_iter().find(|it| matches!(it, Token::Bad(_)));
             let Some(Token::Bad(found)) = bad else { panic!("{source:?}") };
             assert_eq!((found.spot.line, found.spot.column), (line, column), "{source:?}: {found}");
-            assert!(found.text.contains(text), "{source:?}: {found}");
+            assert!(found.text.as_str().contains(text), "{source:?}: {found}");
         }
     }
 }

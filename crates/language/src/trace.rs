@@ -19,6 +19,7 @@ use crate::{
 use layout::Layout;
 pub use printer::abridged;
 use recorder::Recorder;
+use stdx::Phrase;
 
 /// Of a longer trace the first and the last half of so many lines stay, and the first visit of each line.
 pub const LINES_MAX: usize = 5_000;
@@ -77,7 +78,7 @@ pub struct Line {
     /// What it asked of the world.
     pub effects: Vec<LineEffect>,
     /// Why it failed.
-    pub error: Option<String>,
+    pub error: Option<Phrase>,
 }
 
 /// A comparison, or another expression whose truth was asked for.

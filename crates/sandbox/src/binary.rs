@@ -10,7 +10,7 @@ const GLOBAL_EXPORT: u8 = 3;
 pub(crate) const GLOBAL_PREFIX: &str = "\0global ";
 
 pub(crate) fn invalid(error: &dyn std::fmt::Display) -> Phrase {
-    phrase!("the WebAssembly is damaged or uses an unsupported feature: {0}", error)
+    phrase!("the WebAssembly is damaged or uses an unsupported feature: {0}", error.to_string())
 }
 
 /// The module with its mutable globals exported. It may have no other state beside its memory.

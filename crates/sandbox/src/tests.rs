@@ -18,7 +18,7 @@ fn file(extra: &str, body: &str) -> Vec<u8> {
 }
 
 fn load(file: &[u8]) -> Result<State, String> {
-    State::load(file, 1, &[]).map(|(state, _)| state).map_err(|why| why.english())
+    State::load(file, 1, &[]).map(|(state, _)| state).map_err(|why| why.to_string())
 }
 
 #[test]
@@ -69,8 +69,8 @@ fn each_limit_ends_the_step_and_leaves_the_state_usable() {
         ("(return (i64.const -1))", "exceeds 1 MiB"),
     ] {
         let state = load(&file("", body)).unwrap();
-        let why = state.step(&[1]).result.err().unwrap().english();
-        assert!(why.contains(reason), "{body}: {why}");
+        let why = state.step(&[1]).result.err().unwrap();
+        assert!(why.as_str().contains(reason), "{body}: {why}");
         assert_eq!(state.step(&[]).result.unwrap().1, [0; 16], "{body}");
     }
 }
@@ -96,7 +96,7 @@ fn a_file_that_is_no_such_module_is_told_what_it_lacks() {
         assert!(why.contains(reason), "{reason}: {why}");
     }
     let whole = file("", "");
-    let newer = State::load(&whole, 2, &[]).err().unwrap().english();
+    let newer = State::load(&whole, 2, &[]).err().unwrap();
     assert_eq!(newer, "the module has interface version 1; expected 2");
     // Only the names at its end are dispensable.
     assert_eq!((0..whole.len()).filter(|end| load(&whole[..*end]).is_ok()).count(), 1);

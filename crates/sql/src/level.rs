@@ -35,6 +35,8 @@ impl fmt::Display for Database {
     }
 }
 
+stdx::said_as_printed!(Database);
+
 /// An isolation level of the SQL standard. Its meaning depends on the database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]

@@ -52,7 +52,7 @@ impl Refusal {
 
 impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.description().to_text())
+        f.write_str(self.description().as_str())
     }
 }
 

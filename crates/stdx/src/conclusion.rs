@@ -20,6 +20,8 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use crate::Phrase;
+
 /// The kind of reason for a check without any evidence.
 pub const NOTHING_CHECKED: &str = "nothing-checked";
 /// The kind of reason for a check that a limit cut short.
@@ -65,7 +67,7 @@ pub struct Reason {
     /// A stable word for programs, such as `limit`.
     pub kind: String,
     /// A sentence for people.
-    pub text: String,
+    pub text: Phrase,
 }
 
 /// The observations of a check.
@@ -80,7 +82,7 @@ pub struct Findings {
 
 impl Findings {
     /// Records `count` cases, such as states or reads, that could have failed. Zero cases are no evidence.
-    pub fn evidence(&mut self, count: u64, text: impl Into<String>) -> &mut Self {
+    pub fn evidence(&mut self, count: u64, text: impl Into<Phrase>) -> &mut Self {
         if count > 0 {
             self.checked = self.checked.saturating_add(count);
             self.evidence.push(Reason { kind: EVIDENCE.to_owned(), text: text.into() });
@@ -89,19 +91,19 @@ impl Findings {
     }
 
     /// Records a part of the check that was not made.
-    pub fn gap(&mut self, kind: &str, text: impl Into<String>) -> &mut Self {
+    pub fn gap(&mut self, kind: &str, text: impl Into<Phrase>) -> &mut Self {
         self.gaps.push(Reason { kind: kind.to_owned(), text: text.into() });
         self
     }
 
     /// Records something that was left out for a stated reason, and that does not change the verdict.
-    pub fn omission(&mut self, kind: &str, text: impl Into<String>) -> &mut Self {
+    pub fn omission(&mut self, kind: &str, text: impl Into<Phrase>) -> &mut Self {
         self.omitted.push(Reason { kind: kind.to_owned(), text: text.into() });
         self
     }
 
     /// Records a violation.
-    pub fn violation(&mut self, kind: &str, text: impl Into<String>) -> &mut Self {
+    pub fn violation(&mut self, kind: &str, text: impl Into<Phrase>) -> &mut Self {
         self.violations.push(Reason { kind: kind.to_owned(), text: text.into() });
         self
     }
@@ -145,7 +147,7 @@ impl Findings {
 #[must_use]
 pub struct Conclusion {
     verdict: Outcome,
-    summary: String,
+    summary: Phrase,
     checked: u64,
     reasons: Vec<Reason>,
     omitted: Vec<Reason>,
@@ -153,12 +155,12 @@ pub struct Conclusion {
 
 impl Conclusion {
     /// The conclusion from one violation.
-    pub fn violated(kind: &str, text: impl Into<String>) -> Self {
+    pub fn violated(kind: &str, text: impl Into<Phrase>) -> Self {
         Findings::default().violation(kind, text).conclude()
     }
 
     /// The conclusion from one gap.
-    pub fn inconclusive(kind: &str, text: impl Into<String>) -> Self {
+    pub fn inconclusive(kind: &str, text: impl Into<Phrase>) -> Self {
         Findings::default().gap(kind, text).conclude()
     }
 
@@ -168,13 +170,15 @@ impl Conclusion {
     }
 
     /// Replaces the summary, where the first reason does not speak for the others.
-    pub fn with_summary(self, summary: impl Into<String>) -> Self {
+    pub fn with_summary(self, summary: impl Into<Phrase>) -> Self {
         Conclusion { summary: summary.into(), ..self }
     }
 
     /// Adds omissions of one kind, as [`Findings::omission`] does.
-    pub fn omitting(mut self, kind: &str, texts: impl IntoIterator<Item = String>) -> Self {
-        self.omitted.extend(texts.into_iter().map(|text| Reason { kind: kind.to_owned(), text }));
+    pub fn omitting(mut self, kind: &str, texts: impl IntoIterator<Item: Into<Phrase>>) -> Self {
+        self.omitted.extend(
+            texts.into_iter().map(|text| Reason { kind: kind.to_owned(), text: text.into() }),
+        );
         self
     }
 
@@ -200,7 +204,7 @@ impl Conclusion {
     }
 
     /// The main reason, as a sentence.
-    pub fn summary(&self) -> &str {
+    pub fn summary(&self) -> &Phrase {
         &self.summary
     }
 
@@ -216,7 +220,7 @@ impl Conclusion {
 
     /// The first line of the summary, followed by the omissions.
     pub fn statement(&self) -> String {
-        let mut line = self.summary.lines().next().unwrap_or_default().to_owned();
+        let mut line = self.summary.as_str().lines().next().unwrap_or_default().to_owned();
         for omission in self.omitted.iter().take(OMISSIONS_IN_LINE) {
             line = format!("{line} {}", omission.text);
         }
@@ -237,7 +241,7 @@ impl fmt::Display for Conclusion {
 #[derive(Deserialize)]
 struct Serialised {
     verdict: Outcome,
-    summary: String,
+    summary: Phrase,
     checked: u64,
     reasons: Vec<Reason>,
     #[serde(default)]
@@ -289,9 +293,15 @@ mod tests {
 
     #[test]
     fn nothing_holds_without_evidence() {
-        let reasons = vec![Reason { kind: EVIDENCE.to_owned(), text: "Fine.".to_owned() }];
+        let reasons = vec![Reason { kind: EVIDENCE.to_owned(), text: "Fine.".into() }];
         let (summary, omitted) = (String::new(), Vec::new());
-        let claimed = Serialised { verdict: Outcome::Holds, summary, checked: 0, reasons, omitted };
+        let claimed = Serialised {
+            verdict: Outcome::Holds,
+            summary: summary.into(),
+            checked: 0,
+            reasons,
+            omitted,
+        };
         let zero = Findings::default().evidence(0, "Fine.").conclude();
         for conclusion in [Conclusion::of_all([]), zero, claimed.into()] {
             assert_eq!(conclusion.to_string(), "inconclusive: There was nothing to check.");

@@ -15,4 +15,6 @@ pub mod stable_hash;
 pub mod text_file;
 pub mod wording;
 
-pub use phrase::{Phrase, Say};
+#[cfg(feature = "typescript")]
+pub use phrase::Untranslated;
+pub use phrase::{Composed, Marked, Phrase, Say, serialise_with_parts};

@@ -1,6 +1,6 @@
 //! A user's names for the fields and the words that a reader knows.
 
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 use crate::table::title;
 
@@ -21,7 +21,7 @@ impl Mapping {
     ///
     /// # Errors
     /// The text is no such list.
-    pub fn add_columns(&mut self, pairs: &str) -> Result<(), String> {
+    pub fn add_columns(&mut self, pairs: &str) -> Result<(), Phrase> {
         add(&mut self.columns, pairs, "call=start")
     }
 
@@ -29,7 +29,7 @@ impl Mapping {
     ///
     /// # Errors
     /// The text is no such list.
-    pub fn add_words(&mut self, pairs: &str) -> Result<(), String> {
+    pub fn add_words(&mut self, pairs: &str) -> Result<(), Phrase> {
         add(&mut self.words, pairs, "write=put")
     }
 
@@ -71,7 +71,7 @@ fn pairs(all: &[(String, String)]) -> impl Iterator<Item = (&str, &str)> {
     all.iter().map(|(ours, theirs)| (&**ours, &**theirs))
 }
 
-fn add(all: &mut Vec<(String, String)>, text: &str, example: &str) -> Result<(), String> {
+fn add(all: &mut Vec<(String, String)>, text: &str, example: &str) -> Result<(), Phrase> {
     let mut added: Vec<(&str, String)> = Vec::new();
     for piece in text.split(',') {
         match (piece.split_once('='), added.last_mut()) {
@@ -79,7 +79,7 @@ fn add(all: &mut Vec<(String, String)>, text: &str, example: &str) -> Result<(),
             // The title of a column may have commas.
             (None, Some((_, theirs))) => theirs.extend([",", piece]),
             (None, None) => {
-                return Err(worded!("expected a pair such as `{0}`, found “{1}”", example, text));
+                return Err(phrase!("expected a pair such as `{0}`, found “{1}”", example, text));
             }
         }
     }
@@ -102,6 +102,6 @@ mod tests {
         let meanings = ["200", "ok", "UNKNOWN", "503"].map(|word| mapping.meaning(word, &known));
         assert_eq!(meanings, ["ok", "aborted", "unknown", "open"].map(Some));
         assert_eq!(mapping.meaning("200", &["read"]), None);
-        assert!(mapping.add_columns("start").unwrap_err().contains("`call=start`"));
+        assert!(mapping.add_columns("start").unwrap_err().as_str().contains("`call=start`"));
     }
 }

@@ -4,7 +4,7 @@
 
 use jiff::civil::DateTime;
 use jiff::fmt::temporal::Pieces;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// A time, as its integer part and its fraction in units of 10^-18. Only the order has a meaning.
 pub type Timestamp = (u64, u64);
@@ -77,7 +77,7 @@ impl Clock {
     /// # Errors
     /// The earlier times are dates.
     #[inline]
-    pub fn whole(&mut self, number: u64, field: &str) -> Result<Timestamp, String> {
+    pub fn whole(&mut self, number: u64, field: &str) -> Result<Timestamp, Phrase> {
         match self.first {
             Some((Scale::Number, ..)) => Ok((number, 0)),
             _ => self.read(&number.to_string(), field),
@@ -88,26 +88,26 @@ impl Clock {
     ///
     /// # Errors
     /// The text is no time, is ambiguous, or cannot be compared with the earlier times.
-    pub fn read(&mut self, text: &str, field: &str) -> Result<Timestamp, String> {
+    pub fn read(&mut self, text: &str, field: &str) -> Result<Timestamp, Phrase> {
         const SHOWN_MAX: usize = 60;
         let shown = &text[..text.floor_char_boundary(SHOWN_MAX)];
         let time =
             timestamp(text).map_or_else(|| self.date(text), |time| Ok((Scale::Number, time)));
         let (scale, time) = time.map_err(|problem| match problem {
-            Problem::Unreadable => worded!(
+            Problem::Unreadable => phrase!(
                 "expected a number from 0 on or a date such as 2026-03-01 10:00:01.5+00 as {0}, \
                  found “{1}”",
                 field,
                 shown
             ),
-            Problem::Ambiguous => worded!(
+            Problem::Ambiguous => phrase!(
                 "the date “{0}” may begin with its day or its month; write dates like 2026-03-01",
                 shown
             ),
         })?;
         let first = self.first.get_or_insert_with(|| (scale.clone(), shown.to_owned(), time));
         if first.0 != scale {
-            return Err(worded!(
+            return Err(phrase!(
                 "the time “{0}” cannot be compared with the first one, {1}; write all times as numbers, \
                  or all as dates with an offset such as +00",
                 shown,
@@ -115,7 +115,7 @@ impl Clock {
             ));
         }
         if scale == Scale::TimeOfDay && first.2.0.abs_diff(time.0) > HALF_A_DAY {
-            return Err(worded!("the time “{0}” may be on another day; add the dates", shown));
+            return Err(phrase!("the time “{0}” may be on another day; add the dates", shown));
         }
         Ok(time)
     }
@@ -250,7 +250,7 @@ impl<'a> Suffix<'a> {
 mod tests {
     use super::*;
 
-    fn read(texts: &[&str]) -> Result<Vec<Timestamp>, String> {
+    fn read(texts: &[&str]) -> Result<Vec<Timestamp>, Phrase> {
         let mut clock = Clock::default();
         texts.iter().for_each(|text| clock.look_ahead(text));
         texts.iter().map(|text| clock.read(text, "call")).collect()
@@ -318,7 +318,7 @@ mod tests {
             (&["2026/3/1 下午 14:00:01"], "expected a number"),
             (&["soon"], "expected a number"),
         ] {
-            assert!(read(texts).unwrap_err().contains(part), "{texts:?}");
+            assert!(read(texts).unwrap_err().as_str().contains(part), "{texts:?}");
         }
     }
 }

@@ -1,5 +1,6 @@
 //! The conclusion of a run, from the events of its verdict. So a run and its recording have the same one.
 
+use stdx::Phrase;
 use stdx::conclusion::{Conclusion, Findings, IGNORED, INTERRUPTED, LIMIT, NOTHING_CHECKED};
 use stdx::wording::counted;
 
@@ -31,7 +32,7 @@ impl Trace {
         let omitted = self.events.iter().filter(|event| event.is_omission()).map(full_sentence);
         let unknown = self.events.iter().filter(|event| event.kind == Kind::Other).count();
         let unknown = (unknown > 0)
-            .then(|| format!("Skipped {} of an unknown kind.", counted(unknown, "event")));
+            .then(|| format!("Skipped {} of an unknown kind.", counted(unknown, "event")).into());
         self.stated_conclusion().omitting(IGNORED, omitted.chain(unknown))
     }
 
@@ -53,7 +54,7 @@ fn is_reason(event: &Event) -> bool {
 }
 
 /// The text with a full stop, and with a capital unless it starts with a name or a value.
-fn full_sentence(event: &Event) -> String {
+fn full_sentence(event: &Event) -> Phrase {
     let mut text = event.text.clone().unwrap_or_default();
     let word = text.split([' ', ':']).next().unwrap_or_default();
     let mut values = event.phrase.iter().flat_map(|phrase| phrase.values.values());
@@ -66,5 +67,5 @@ fn full_sentence(event: &Event) -> String {
     if !text.ends_with(['.', '?', '!']) {
         text.push('.');
     }
-    text
+    text.into()
 }

@@ -44,7 +44,7 @@ fn seed_count(text: &str) -> Result<u32, String> {
 
 pub fn execute(arguments: &FailuresArguments) -> Result<Ending, Diagnostic> {
     let run = arguments.run.read()?;
-    let refused = |why: Phrase| format!("{}: {}", run.name, why.english());
+    let refused = |why: Phrase| format!("{}: {why}", run.name);
     let mut experiment = Experiment::new(&run.scenario, arguments.seeds).map_err(refused)?;
     let mut progress = ProgressLine::new();
     let table = loop {
@@ -70,18 +70,18 @@ pub fn execute(arguments: &FailuresArguments) -> Result<Ending, Diagnostic> {
 }
 
 fn english(phrases: &[Phrase]) -> Vec<String> {
-    phrases.iter().map(Phrase::english).collect()
+    phrases.iter().map(Phrase::to_string).collect()
 }
 
 fn to_json(table: &Table, links: &[String]) -> Value {
     let times = |it: &Latencies| it.sites.iter().map(|site| site.total_ms).collect::<Vec<_>>();
     let cell = |Cell { text, details, mood }: &Cell| {
-        let (text, details) = (text.english(), english(details));
+        let details = english(details);
         json!({ "text": text, "details": details, "mood": mood })
     };
     let row = |(row, link): (&Row, &String)| {
         json!({
-            "name": row.name.english(),
+            "name": row.name,
             "fault": row.fault,
             "site": row.site.map(|site| &table.sites[site]),
             "between": row.between.map(|sites| sites.map(|site| &table.sites[site])),
@@ -108,10 +108,9 @@ fn line(first: String, rest: impl Iterator<Item = String>) -> Vec<String> {
 fn print(table: &Table, links: &[String]) {
     let mut lines = vec![english(&table.headings)];
     for Row { name, cells, .. } in &table.rows {
-        lines.push(line(name.english(), cells.iter().map(|cell| cell.text.english())));
+        lines.push(line(name.to_string(), cells.iter().map(|cell| cell.text.to_string())));
         for index in 0..cells.iter().map(|cell| cell.details.len()).fold(0, usize::max) {
-            let detail =
-                |cell: &Cell| cell.details.get(index).map(|it| format!("  {}", it.english()));
+            let detail = |cell: &Cell| cell.details.get(index).map(|it| format!("  {it}"));
             lines.push(line(String::new(), cells.iter().map(|it| detail(it).unwrap_or_default())));
         }
     }
@@ -119,7 +118,7 @@ fn print(table: &Table, links: &[String]) {
     say!("{}", english(&table.remarks).join(" "));
     say!("");
     let times = |name: &Phrase, latencies: &Latencies| {
-        line(name.english(), latencies.sites.iter().map(|site| site.text.english()))
+        line(name.to_string(), latencies.sites.iter().map(|site| site.text.to_string()))
     };
     let mut lines = vec![
         line("Write latency, by the client's site".to_owned(), table.sites.iter().cloned()),
@@ -129,6 +128,6 @@ fn print(table: &Table, links: &[String]) {
     print_columns(&lines);
     say!("The latencies during a failure are those of one run:");
     for (row, link) in table.rows.iter().zip(links) {
-        say!("{}, seed {}: {}", row.name.english(), row.seed, replay_command(link));
+        say!("{}, seed {}: {}", row.name, row.seed, replay_command(link));
     }
 }

@@ -56,7 +56,7 @@ pub fn execute(arguments: &RunArguments) -> Result<Ending, Diagnostic> {
     let replay = Replay::of(&scenario, run.recorded.as_ref());
     let mut failures: Vec<Diagnostic> = replay
         .failures()
-        .map(|(step, failure)| run.at_step(step, &failure.reasons()[0].text))
+        .map(|(step, failure)| run.at_step(step, failure.reasons()[0].text.as_str()))
         .collect();
     // Two seconds without requests say nothing about liveness or consistency.
     let (conclusion, mut notes) = match run.is_protocol && failures.is_empty() {
@@ -99,7 +99,7 @@ pub fn execute(arguments: &RunArguments) -> Result<Ending, Diagnostic> {
         report::json(object, Some(&conclusion));
     } else if arguments.mermaid {
         run.timeline()?
-            .mermaid(BranchId(0), &mut |note| note)
+            .mermaid(BranchId(0), &mut |note| note.to_string())
             .iter()
             .for_each(|line| say!("{line}"));
         if run.is_protocol {
@@ -109,7 +109,7 @@ pub fn execute(arguments: &RunArguments) -> Result<Ending, Diagnostic> {
         failures.iter().for_each(|failure| say!("    %% FAILED {}", with_line(failure)));
     } else {
         report::transcript(&transcript.lines);
-        notes.iter().for_each(|note| report::note(note));
+        notes.iter().for_each(|note| report::note(note.as_str()));
         failures.iter().for_each(report::failure);
     }
     Ok(Ending::Concluded(conclusion))

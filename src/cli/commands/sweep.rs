@@ -92,8 +92,10 @@ pub fn execute(arguments: &SweepArguments) -> Result<Ending, Diagnostic> {
     } else {
         Vec::from_iter(scenario.config.ignored_directives())
     };
-    let failures =
-        totals.failures.iter().filter_map(|(run, _)| Some((run.seed, run.failure.as_deref()?)));
+    let failures = totals
+        .failures
+        .iter()
+        .filter_map(|(run, _)| Some((run.seed, run.failure.as_ref()?.as_str())));
     let mut conclusion = sweep::conclusion(failures, totals.actions, &caveats);
     if is_stopped && !conclusion.is_violated() {
         let text =
@@ -139,7 +141,7 @@ pub fn execute(arguments: &SweepArguments) -> Result<Ending, Diagnostic> {
 
 fn print(name: &str, totals: &Totals) {
     for (run, link) in &totals.failures {
-        let why = run.failure.as_deref().unwrap_or_default();
+        let why = run.failure.clone().unwrap_or_default();
         output::styled(output::BAD, &format!("seed {}", run.seed), &format!(": {why}"));
         say!("  replay: {}", modules::replay_command(link));
     }

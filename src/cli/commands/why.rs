@@ -101,7 +101,7 @@ pub fn execute(arguments: &WhyArguments) -> Result<Ending, Diagnostic> {
     }
     match (svg_file, results.runs.first()) {
         (Some(file), Some(first)) => {
-            file.replace(picture::svg(first, analysis.events(0), &str::to_owned))?
+            file.replace(picture::svg(first, analysis.events(0), &ToString::to_string))?
         }
         (Some(_), None) => report::warning("--svg: not written, since there is no curve yet"),
         (None, _) => {}
@@ -117,7 +117,7 @@ fn closest_escape(
 ) -> Result<Option<(Escape, String)>, Diagnostic> {
     let step = step.or(analysis.cause(0).and_then(Cause::last_chance)).unwrap_or(first.length);
     let Some(escape) = analysis.escape(0, step) else { return Ok(None) };
-    let link = link_of(text::parse(&escape.text).map_err(|error| error.to_string())?);
+    let link = link_of(text::parse(escape.text.as_str()).map_err(|error| error.to_string())?);
     Ok(Some((escape, link)))
 }
 
@@ -148,7 +148,7 @@ fn print_answer(analysis: &Analysis, results: &Report, index: usize) {
     if let Some(code) = cause.and_then(|it| it.code.as_ref()) {
         print_code(code);
     }
-    run.reason.lines().for_each(|line| say!("{line}"));
+    run.reason.as_str().lines().for_each(|line| say!("{line}"));
     if let Some(remedy) = analysis.remedy(index) {
         say!("The rule: {}", remedy.text);
         say!("{}", remedy.outcome);

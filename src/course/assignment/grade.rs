@@ -2,6 +2,7 @@
 
 use super::{Assignment, Requirement};
 use crate::explore::{Budget, Exploration, SearchFacts};
+use stdx::Phrase;
 use stdx::conclusion::{Conclusion, INTERRUPTED, LIMIT, Outcome};
 
 /// The result for one requirement.
@@ -10,7 +11,7 @@ pub enum Grade {
     /// It is met within the task's budget.
     Met,
     /// It is not met, for this reason.
-    Failed(String),
+    Failed(Phrase),
     /// The search reached a limit, could not judge a history, or had nothing to judge.
     Undecided,
 }
@@ -25,11 +26,11 @@ pub fn conclusion(search: &dyn Exploration, is_goal: bool) -> Conclusion {
 impl Grade {
     /// The grade that a finished search gives to a goal, or to a property that must always hold.
     /// If a complete search leaves it undecided, also why.
-    pub fn of(search: &dyn Exploration, is_goal: bool) -> (Self, Option<String>) {
+    pub fn of(search: &dyn Exploration, is_goal: bool) -> (Self, Option<Phrase>) {
         Grade::with_doubt(&conclusion(search, is_goal))
     }
 
-    pub(super) fn with_doubt(conclusion: &Conclusion) -> (Self, Option<String>) {
+    pub(super) fn with_doubt(conclusion: &Conclusion) -> (Self, Option<Phrase>) {
         let reason = conclusion.reasons()[0].clone();
         match conclusion.outcome() {
             Outcome::Holds => (Grade::Met, None),

@@ -5,7 +5,7 @@ use super::{Refusal, assumptions};
 use crate::scenario::line_reader::Parsed;
 use crate::scenario::{TextError, program};
 use stdx::stable_hash::hash_of;
-use stdx::{text_file, worded};
+use stdx::{Phrase, phrase, text_file};
 
 /// Directives that become lines of the scenario's header.
 pub const OF_SCENARIO: [&str; 8] =
@@ -32,7 +32,7 @@ pub struct Markup<'a> {
     pub handout: Option<String>,
 }
 
-pub fn error<T>(line: u32, message: String) -> Parsed<T> {
+pub fn error<T>(line: u32, message: Phrase) -> Parsed<T> {
     Err(TextError { line, column: 1, message })
 }
 
@@ -120,7 +120,7 @@ impl<'a> Markup<'a> {
         };
         if let Some(line) = changed {
             let message = "the task was changed outside its gaps".to_owned();
-            return Err(Refusal::Changed(TextError { line, column: 1, message }));
+            return Err(Refusal::Changed(TextError { line, column: 1, message: message.into() }));
         }
         markup.check_readonly(given, &gaps)?;
         check_assumptions(given, source, &gaps).map_err(Refusal::Forbidden)?;
@@ -132,10 +132,10 @@ impl<'a> Markup<'a> {
         for line in self.all(&["readonly"]) {
             for field in line.value.split([' ', ',']).filter(|field| !field.is_empty()) {
                 if !gap::names(given, field) {
-                    error(line.number, worded!("no line outside the gaps uses “my.{0}”", field))?;
+                    error(line.number, phrase!("no line outside the gaps uses “my.{0}”", field))?;
                 }
                 if let Some(line) = gaps.iter().find_map(|gap| gap.change_of(field)) {
-                    let message = worded!("an answer may read “my.{0}”, but not change it", field);
+                    let message = phrase!("an answer may read “my.{0}”, but not change it", field);
                     return Err(Refusal::Forbidden(TextError { line, column: 1, message }));
                 }
             }
@@ -147,19 +147,19 @@ impl<'a> Markup<'a> {
         let Directive { number, keyword, value } = directive;
         let known = [&OF_SCENARIO[..], &OF_SEARCH, &OTHERS].concat();
         let message = if keyword == "solution" {
-            "expected nothing behind “#: solution”".to_owned()
+            "expected nothing behind “#: solution”".into()
         } else if !known.contains(&keyword) {
-            worded!(
+            phrase!(
                 "a task has no line “{0}”; expected “{1}”",
                 keyword,
                 format!("solution, {}", known.join(", "))
             )
         } else if value.is_empty() {
-            worded!("expected a value behind “{0}”", keyword)
+            phrase!("expected a value behind “{0}”", keyword)
         } else if self.first(keyword).is_some() && !REPEATABLE.contains(&keyword) {
-            worded!("expected “{0}” only once", keyword)
+            phrase!("expected “{0}” only once", keyword)
         } else if self.directives.len() == DIRECTIVES_MAX {
-            worded!("a task has at most {0} lines with “#:”", DIRECTIVES_MAX)
+            phrase!("a task has at most {0} lines with “#:”", DIRECTIVES_MAX)
         } else {
             self.directives.push(directive);
             return Ok(());
@@ -188,7 +188,7 @@ fn check_assumptions(given: &str, source: &str, gaps: &[Gap]) -> Parsed<()> {
     match name.as_deref().or((has_ghost && line("ghost").is_some()).then_some("ghost")) {
         Some(name) => error(
             line(name).unwrap_or(1),
-            worded!("only the lines outside the gaps may use “{0}”", name),
+            phrase!("only the lines outside the gaps may use “{0}”", name),
         ),
         None => Ok(()),
     }
@@ -212,9 +212,9 @@ fn read_gap(lines: &mut dyn Iterator<Item = (u32, &str)>, start: u32, indent: &s
             continue;
         }
         if !line.starts_with(indent) || (is_first && indent_of(line) != indent) {
-            return error(number, "expected this line to be indented like its gap".to_owned());
+            return error(number, "expected this line to be indented like its gap".into());
         }
         is_first = false;
     }
-    error(start, "expected “#: end” at the end of this gap".to_owned())
+    error(start, "expected “#: end” at the end of this gap".into())
 }

@@ -25,8 +25,7 @@ use crate::scenario::line_reader::Parsed;
 use crate::scenario::{TextError, text};
 use crate::timeline::Timeline;
 use markup::{Directive, Markup, error};
-use stdx::text_file;
-use stdx::worded;
+use stdx::{Say, phrase, text_file};
 
 /// The most states of one search, unless the task names a number.
 const STATES_MAX: u32 = 1_000_000;
@@ -120,7 +119,7 @@ pub fn read(source: &str) -> Result<Assignment, TextError> {
     let source = text_file::plain(source);
     let markup = Markup::read(&source)?;
     let Some(task) = markup.first("task") else {
-        return error(1, "expected “#: task” and an instruction".to_owned());
+        return error(1, "expected “#: task” and an instruction".into());
     };
     let (scenario, start) = scenario(&markup, &source, task.number)?;
     let usual = Request::usual(start.scenario()).plan;
@@ -128,7 +127,7 @@ pub fn read(source: &str) -> Result<Assignment, TextError> {
         Some(line) => usual
             .budget
             .changed_by(line.value)
-            .or_else(|expected| error(line.number, worded!("expected {0}", expected)))?,
+            .or_else(|expected| error(line.number, phrase!("expected {0}", expected)))?,
         None => usual.budget,
     };
     let chinese = markup.first("task.zh").unwrap_or(task);
@@ -163,10 +162,10 @@ fn scenario(markup: &Markup<'_>, source: &str, task_line: u32) -> Parsed<(String
             None => Err(TextError { line: wrong.line - places.len() as u32, ..wrong }),
         }
     })?;
-    let timeline = Timeline::open(scenario).or_else(|why| error(task_line, why.to_string()))?;
+    let timeline = Timeline::open(scenario).or_else(|why| error(task_line, why.said()))?;
     // A search reports only the violations that come after its first state.
     match timeline.world().violations().first() {
-        Some(violation) => error(task_line, worded!("violated at the start: {0}", violation.why)),
+        Some(violation) => error(task_line, phrase!("violated at the start: {0}", violation.why)),
         None => Ok((whole, timeline)),
     }
 }

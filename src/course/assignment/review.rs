@@ -5,6 +5,7 @@ use super::{Assignment, Grade, Requirement, conclusion, read};
 use crate::course::Complaint;
 use crate::explore::{self, Exploration};
 use crate::scenario::{TextError, text};
+use stdx::Phrase;
 use stdx::conclusion::{Conclusion, Findings};
 
 /// Decides one requirement.
@@ -22,7 +23,7 @@ pub fn grade(task: &Assignment, requirement: &Requirement) -> Result<Grade, Text
 pub fn grade_with_doubt(
     task: &Assignment,
     requirement: &Requirement,
-) -> Result<(Grade, Option<String>), TextError> {
+) -> Result<(Grade, Option<Phrase>), TextError> {
     Ok(Grade::of(&*search(task, requirement)?, requirement.is_goal))
 }
 
@@ -80,9 +81,9 @@ pub fn review(task: &Assignment) -> Result<Vec<Complaint>, TextError> {
         let why = match grade {
             Grade::Met => return None,
             Grade::Failed(why) => why,
-            Grade::Undecided => "undecided within the limits of the search".to_owned(),
+            Grade::Undecided => "undecided within the limits of the search".into(),
         };
-        Some(Complaint { line, message: format!("{name}: {why}") })
+        Some(Complaint { line, message: format!("{name}: {why}").into() })
     };
     let mut complaints = Vec::new();
     for requirement in &task.requirements {

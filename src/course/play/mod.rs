@@ -19,7 +19,7 @@ use super::parse::at_line;
 use crate::scenario::run::Unfolding;
 use crate::scenario::{Scenario, TextError, text};
 use crate::timeline::{BranchId, Moment, Timeline};
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// The most actions of a start with a solution. The page replays them while the user waits.
 const SOLUTION_ACTIONS_MAX: u64 = 5_000;
@@ -78,8 +78,8 @@ impl Block {
         self.steps.iter().filter_map(|(_, step)| rule(step)).collect()
     }
 
-    pub fn error(&self, message: impl std::fmt::Display) -> TextError {
-        at_line(self.line, &[&worded!("{0}: {1}", self.id, message)])
+    pub fn error(&self, message: impl Say) -> TextError {
+        at_line(self.line, &[phrase!("{0}: {1}", self.id, message).as_str()])
     }
 }
 
@@ -141,7 +141,7 @@ impl Play {
         let mut timeline = self.started(challenge)?;
         for (line, step) in &challenge.steps {
             let done = stop().map_or_else(|| self.carry_out(&mut timeline, step), Err);
-            done.map_err(|why| at_line(*line, &[&why]))?;
+            done.map_err(|why| at_line(*line, &[why.as_str()]))?;
         }
         let index = challenge
             .tracker(&self.start)?
@@ -151,13 +151,13 @@ impl Play {
         Ok(Scenario { open_at: timeline.own_length().min(index), ..scenario })
     }
 
-    fn carry_out(&self, timeline: &mut Timeline, line: &str) -> Result<(), String> {
+    fn carry_out(&self, timeline: &mut Timeline, line: &str) -> Result<(), Phrase> {
         if let Some(id) = line.strip_prefix("move ") {
             return self.make_move(timeline, id).map(drop);
         }
         for step in text::parse_steps(&self.start, line).map_err(|error| error.message)? {
-            let mut rest = Unfolding::of(timeline.world(), &step).map_err(|why| why.to_string())?;
-            while rest.advance(timeline, self.start.pace).map_err(|why| why.to_string())? {
+            let mut rest = Unfolding::of(timeline.world(), &step).map_err(|why| why.said())?;
+            while rest.advance(timeline, self.start.pace).map_err(|why| why.said())? {
                 let world = timeline.world();
                 if world.step() > SOLUTION_ACTIONS_MAX || world.work() > SOLUTION_WORK_MAX {
                     return Err(too_long());
@@ -168,8 +168,8 @@ impl Play {
     }
 }
 
-fn too_long() -> String {
-    worded!(
+fn too_long() -> Phrase {
+    phrase!(
         "a solution with its start has at most {0} actions and {1} units of work",
         SOLUTION_ACTIONS_MAX,
         SOLUTION_WORK_MAX

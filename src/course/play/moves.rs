@@ -6,7 +6,7 @@ use crate::scenario::run::{self, Driver};
 use crate::scenario::{Scenario, Step, expect, text};
 use crate::timeline::{Moment, Timeline};
 use crate::world::{Refusal, World};
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// The most units of work for the trials of one alternative. The page asks at every step.
 const TRIAL_WORK_MAX: u64 = 200_000;
@@ -152,12 +152,12 @@ impl Play {
     }
 
     /// Makes a move at the present step, and returns its note, which may be empty.
-    pub fn make_move(&self, timeline: &mut Timeline, id: &str) -> Result<Words, String> {
+    pub fn make_move(&self, timeline: &mut Timeline, id: &str) -> Result<Words, Phrase> {
         let offer = self.offer(timeline, id).filter(|offer| !offer.actions.is_empty());
         let offer =
-            offer.ok_or_else(|| worded!("the move “{0}” is impossible at this step", id))?;
+            offer.ok_or_else(|| phrase!("the move “{0}” is impossible at this step", id))?;
         let mut actions = offer.actions.into_iter();
-        actions.try_for_each(|action| timeline.act_now(action)).map_err(|why| why.to_string())?;
+        actions.try_for_each(|action| timeline.act_now(action)).map_err(|why| why.said())?;
         Ok(offer.note)
     }
 }

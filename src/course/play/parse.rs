@@ -9,7 +9,7 @@ use crate::scenario::blocks::{BlockKind, Blocks};
 use crate::scenario::expect::require_checker;
 use crate::scenario::line_reader::{Line, Parsed};
 use crate::scenario::{Scenario, Step, text};
-use stdx::worded;
+use stdx::phrase;
 
 /// The most moves of different names: more buttons do not fit on a phone.
 const MOVES_MAX: usize = 3;
@@ -26,7 +26,7 @@ impl Play {
         let (start, groups) = (blocks.start(scenario)?, blocks.of_kind(BlockKind::Play));
         if let Some(line) = groups.iter().flat_map(|(_, body)| body).nth(LINES_MAX) {
             return line
-                .error(worded!("the blocks of a scenario have at most {0} lines", LINES_MAX));
+                .error(phrase!("the blocks of a scenario have at most {0} lines", LINES_MAX));
         }
         let (moves, challenges, setbacks, jobs) = Default::default();
         let mut play = Play {
@@ -87,7 +87,7 @@ impl Play {
             (block.steps.is_empty() && kind == "challenge", "solution"),
         ];
         if let Some((_, keyword)) = required.into_iter().find(|(is_missing, _)| *is_missing) {
-            return heading.error(worded!("expected an indented `{0}` below this line", keyword));
+            return heading.error(phrase!("expected an indented `{0}` below this line", keyword));
         }
         match kind {
             "move" => self.moves.push(block),
@@ -99,7 +99,7 @@ impl Play {
             _ => self.challenges.push(block),
         }
         if self.move_ids().len() > MOVES_MAX || self.challenges.len() > CHALLENGES_MAX {
-            let limits = worded!(
+            let limits = phrase!(
                 "a scenario has at most {0} moves and {1} challenges",
                 MOVES_MAX,
                 CHALLENGES_MAX

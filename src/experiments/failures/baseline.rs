@@ -1,5 +1,6 @@
 //! One run of the table: a healthy cluster, a write, the fault, more writes, the repair, and reads.
 
+use stdx::Phrase;
 use stdx::stable_hash::{Purpose, draw};
 
 use super::clients::{
@@ -44,7 +45,7 @@ pub(super) struct Baseline {
     blank: Option<Outcome>,
 }
 
-fn act(run: &mut Run, actions: Vec<ActionKind>) -> Result<(), String> {
+fn act(run: &mut Run, actions: Vec<ActionKind>) -> Result<(), Phrase> {
     actions.into_iter().try_for_each(|action| run.step(Step::Act(action)))
 }
 
@@ -55,7 +56,7 @@ fn actions_until_stored(
     mut run: Run,
     site: usize,
     write: &Operation,
-) -> Result<Option<u32>, String> {
+) -> Result<Option<u32>, Phrase> {
     let (until_ms, mut count) = (run.world.now_ms() + plan.timeout_ms, 0);
     while run.world.next_action(Schedule::ByTime).is_some_and(|next| next.at_ms < until_ms) {
         run.step(Step::Steps(1))?;
@@ -70,7 +71,7 @@ fn actions_until_stored(
 }
 
 /// The text is known only at the end of the run.
-fn reserve_note(run: &mut Run) -> Result<(), String> {
+fn reserve_note(run: &mut Run) -> Result<(), Phrase> {
     run.step(Step::Note(Language::En, String::new()))
 }
 
@@ -81,7 +82,7 @@ impl Baseline {
         seed: u32,
         variant: u32,
         site: Option<usize>,
-    ) -> Result<Option<Self>, String> {
+    ) -> Result<Option<Self>, Phrase> {
         let mut header = plan.basis.clone();
         header.config.seed = seed.into();
         let mut run = Run::new(&header, Active::default())?;
@@ -111,7 +112,7 @@ impl Baseline {
     }
 
     /// The control experiment: reads must tell a write that was made from one that was not.
-    fn check_reads(&self, plan: &Plan) -> Result<Option<Outcome>, String> {
+    fn check_reads(&self, plan: &Plan) -> Result<Option<Outcome>, Phrase> {
         let read = |write| self.read(plan, &mut self.run.clone(), self.first_writer, write);
         let made = &self.writes[WARM_UP];
         let answers = read(made)?.zip(read(&self.writes[BEFORE_FAULT])?);
@@ -130,7 +131,7 @@ impl Baseline {
         run: &mut Run,
         site: usize,
         write: &Operation,
-    ) -> Result<Option<Outcome>, String> {
+    ) -> Result<Option<Outcome>, Phrase> {
         let Some(read) = read_of(run.world.sheet(), write) else { return Ok(None) };
         let call = call(run, plan.clients[site], self.entry(site), &read, plan.patience_ms())?;
         Ok(call.answer.map(|(outcome, _)| outcome))
@@ -160,7 +161,7 @@ impl Baseline {
         plan: &Plan,
         fault: Fault,
         prelude: Option<Prelude>,
-    ) -> Result<(Option<Trial>, Run), String> {
+    ) -> Result<(Option<Trial>, Run), Phrase> {
         let (mut run, mut trial) = (self.run.clone(), Trial::new(fault, prelude, self.leader));
         let mut acknowledged = Vec::new();
         if !plan.writes_once() {
@@ -211,7 +212,7 @@ impl Baseline {
 
     /// Makes the write that is most exposed to the fault: the affected site's own, or else the fastest.
     /// Returns the writer's site.
-    fn write_before(&self, plan: &Plan, run: &mut Run, fault: Fault) -> Result<usize, String> {
+    fn write_before(&self, plan: &Plan, run: &mut Run, fault: Fault) -> Result<usize, Phrase> {
         let routes = self.routes.iter().enumerate();
         let ranked =
             routes.filter_map(|(site, it)| Some((fault.site() != Some(site), (*it)?, site)));
@@ -234,7 +235,7 @@ impl Baseline {
         run: &mut Run,
         fault: Fault,
         prelude: Prelude,
-    ) -> Result<Option<usize>, String> {
+    ) -> Result<Option<usize>, Phrase> {
         let (site, write) = (prelude.site(), &self.writes[BEFORE_FAULT]);
         let mut call = Call::new(run, plan.clients[site], self.local_entry(plan, site), write);
         run.advance(run.world.now_ms())?;
@@ -255,7 +256,7 @@ impl Baseline {
         plan: &Plan,
         run: &mut Run,
         trial: &mut Trial,
-    ) -> Result<Vec<(usize, &Operation)>, String> {
+    ) -> Result<Vec<(usize, &Operation)>, Phrase> {
         let entry_of = |site: usize, claimants: NodeSet| {
             let local = claimants.intersection(plan.sites[site].members.nodes()).iter().next();
             local.or(trial.routes[site].map(|route| route.node))
@@ -287,7 +288,7 @@ impl Baseline {
         run: &mut Run,
         fault: Fault,
         trial: &mut Trial,
-    ) -> Result<Vec<Call>, String> {
+    ) -> Result<Vec<Call>, Phrase> {
         let (sites, start_ms) = (plan.survivors(fault), run.world.now_ms());
         let (undecided, mut calls) = (plan.writes_once().then(|| run.clone()), Vec::new());
         for site in sites.iter().copied() {
@@ -335,7 +336,7 @@ impl Baseline {
         plan: &Plan,
         run: &mut Run,
         missing: &mut Vec<(usize, &Operation)>,
-    ) -> Result<Option<Gap>, String> {
+    ) -> Result<Option<Gap>, Phrase> {
         wait(run, 2 * plan.timeout_ms)?;
         let Some(blank) = &self.blank else { return Ok(Some(Gap::NoReads)) };
         let readers = (0..plan.sites.len()).filter(|site| self.routes[*site].is_some());

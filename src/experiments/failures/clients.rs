@@ -9,6 +9,7 @@ use crate::model::view::Shape;
 use crate::scenario::Step;
 use crate::scenario::expect::leader;
 use crate::world::{Status, World};
+use stdx::Phrase;
 
 /// A new leader may ignore requests until it is ready, so a client asks it this often.
 const LEADER_ASKS: u32 = 5;
@@ -97,7 +98,7 @@ impl Call {
     }
 
     /// Takes the answer, or repeats the request if it has failed.
-    fn update(&mut self, run: &mut Run, active: EndpointSet) -> Result<(), String> {
+    fn update(&mut self, run: &mut Run, active: EndpointSet) -> Result<(), Phrase> {
         let Some(record) = run.record(self.request) else { return Ok(()) };
         let rest_ms = match &record.completion {
             Some(done)
@@ -124,7 +125,7 @@ impl Call {
         Ok(())
     }
 
-    fn steer(&mut self, run: &mut Run, active: EndpointSet) -> Result<(), String> {
+    fn steer(&mut self, run: &mut Run, active: EndpointSet) -> Result<(), Phrase> {
         let (world, client, now_ms) = (&run.world, self.client, run.world.now_ms());
         let is_retrying = active.contains(client);
         let contact = self.contact(world);
@@ -162,7 +163,7 @@ impl Call {
     }
 
     /// Retries go to the nodes in turn. Unlike a new request, they cannot make a write happen twice.
-    fn turn_to(&mut self, run: &mut Run, node: NodeId) -> Result<(), String> {
+    fn turn_to(&mut self, run: &mut Run, node: NodeId) -> Result<(), Phrase> {
         while self.extra_retries < EXTRA_RETRIES_MAX {
             self.extra_retries += 1;
             run.step(Step::Act(ActionKind::Retry(self.client)))?;
@@ -174,12 +175,12 @@ impl Call {
     }
 }
 
-pub(super) fn wait(run: &mut Run, span_ms: u64) -> Result<(), String> {
+pub(super) fn wait(run: &mut Run, span_ms: u64) -> Result<(), Phrase> {
     run.run_until(run.world.now_ms() + span_ms)
 }
 
 /// Runs until all calls have succeeded, but for at most `span_ms`.
-pub(super) fn complete(run: &mut Run, calls: &mut [Call], span_ms: u64) -> Result<(), String> {
+pub(super) fn complete(run: &mut Run, calls: &mut [Call], span_ms: u64) -> Result<(), Phrase> {
     run_while_open(run, calls, span_ms, 1)
 }
 
@@ -188,7 +189,7 @@ pub(super) fn until_first_answer(
     run: &mut Run,
     calls: &mut [Call],
     span_ms: u64,
-) -> Result<(), String> {
+) -> Result<(), Phrase> {
     run_while_open(run, calls, span_ms, calls.len().max(1))
 }
 
@@ -197,7 +198,7 @@ fn run_while_open(
     calls: &mut [Call],
     span_ms: u64,
     least: usize,
-) -> Result<(), String> {
+) -> Result<(), Phrase> {
     let until_ms = run.world.now_ms() + span_ms;
     while run.world.now_ms() < until_ms
         && calls.iter().filter(|it| it.answer.is_none()).count() >= least
@@ -219,7 +220,7 @@ pub(super) fn call(
     node: Option<NodeId>,
     operation: &Operation,
     span_ms: u64,
-) -> Result<Call, String> {
+) -> Result<Call, Phrase> {
     let mut call = Call::new(run, client, node, operation);
     complete(run, std::slice::from_mut(&mut call), span_ms)?;
     Ok(call)
@@ -240,7 +241,7 @@ pub(super) fn best_route(
     client: ClientId,
     write: &Operation,
     span_ms: u64,
-) -> Result<Option<Route>, String> {
+) -> Result<Option<Route>, Phrase> {
     let (mut targets, mut tried) = (vec![leader(&run.world), None], EndpointSet::default());
     let mut routes = Vec::new();
     while let Some(target) = targets.pop() {

@@ -7,6 +7,7 @@ use crate::model::ids::{NodeId, NodeSet};
 use crate::model::view::Shape;
 use crate::scenario::{MessageVerb, Selector, Step};
 use crate::world::{Status, World};
+use stdx::Phrase;
 
 /// The most leaders that are deposed in one run.
 const DEPOSITIONS_MAX: u32 = 12;
@@ -22,7 +23,7 @@ pub(super) fn claimants(plan: &Plan, world: &World) -> NodeSet {
 }
 
 /// Starts the cluster and lets it settle, with a leader in `site` if that can be arranged.
-pub(super) fn start(plan: &Plan, run: &mut Run, site: Option<usize>) -> Result<(), String> {
+pub(super) fn start(plan: &Plan, run: &mut Run, site: Option<usize>) -> Result<(), Phrase> {
     plan.basis.steps.iter().try_for_each(|step| run.step(step.clone()))?;
     let Some(site) = site else { return wait(run, plan.timeout_ms) };
     let wanted = plan.sites[site].members.nodes();
@@ -34,7 +35,7 @@ pub(super) fn start(plan: &Plan, run: &mut Run, site: Option<usize>) -> Result<(
 }
 
 /// The run's first step stays that of the basis, so that the run has the same table.
-fn campaign_instead(run: &mut Run, wanted: NodeSet) -> Result<(), String> {
+fn campaign_instead(run: &mut Run, wanted: NodeSet) -> Result<(), Phrase> {
     let timer_of = |node| Some((node, election_timer(&run.world, node)?.0));
     let Some((node, timer)) = wanted.iter().find_map(timer_of) else { return Ok(()) };
     if run.scenario.steps.is_empty() {
@@ -48,7 +49,7 @@ fn campaign_instead(run: &mut Run, wanted: NodeSet) -> Result<(), String> {
 }
 
 /// Former leaders stay cut off for as long as successors are found, or else the first of them might return.
-fn depose_others(plan: &Plan, run: &mut Run, wanted: NodeSet) -> Result<(), String> {
+fn depose_others(plan: &Plan, run: &mut Run, wanted: NodeSet) -> Result<(), Phrase> {
     let mut deposed = NodeSet::default();
     for _ in 0..DEPOSITIONS_MAX {
         let leaders = claimants(plan, &run.world).without(deposed);
@@ -68,7 +69,7 @@ fn depose_others(plan: &Plan, run: &mut Run, wanted: NodeSet) -> Result<(), Stri
     reconnect(plan, run, &mut deposed)
 }
 
-fn finds_successor(plan: &Plan, run: &mut Run, deposed: NodeSet) -> Result<bool, String> {
+fn finds_successor(plan: &Plan, run: &mut Run, deposed: NodeSet) -> Result<bool, Phrase> {
     for _ in 0..SUCCESSION_QUARTERS {
         wait(run, plan.timeout_ms / 4)?;
         if !claimants(plan, &run.world).without(deposed).is_empty() {
@@ -78,7 +79,7 @@ fn finds_successor(plan: &Plan, run: &mut Run, deposed: NodeSet) -> Result<bool,
     Ok(false)
 }
 
-fn reconnect(plan: &Plan, run: &mut Run, deposed: &mut NodeSet) -> Result<(), String> {
+fn reconnect(plan: &Plan, run: &mut Run, deposed: &mut NodeSet) -> Result<(), Phrase> {
     if !std::mem::take(deposed).is_empty() {
         run.step(Step::Act(ActionKind::HealAll))?;
         wait(run, 2 * plan.timeout_ms)?;

@@ -117,7 +117,7 @@ impl Experiment {
     /// # Errors
     /// No write succeeds even without a failure, or a run reaches a bound.
     pub fn advance(&mut self) -> Result<u64, Phrase> {
-        let stopped = |why: String| phrase!("A run of the table ended early: {0}", why);
+        let stopped = |why: Phrase| phrase!("A run of the table ended early: {0}", why);
         let Some(Sample { baseline, cases, trials }) = &mut self.partial else {
             self.partial = self.next_sample().map_err(stopped)?;
             return match &self.partial {
@@ -144,7 +144,7 @@ impl Experiment {
     }
 
     /// After the scenario's own leader, every other site is tried once. Then those that can lead take turns.
-    fn next_sample(&mut self) -> Result<Option<Sample>, String> {
+    fn next_sample(&mut self) -> Result<Option<Sample>, Phrase> {
         let (plan, leading) = (&self.plan, self.leading_sites());
         let new_site = self.untried.pop();
         let wanted = new_site.or_else(|| match leading.len() {
@@ -180,7 +180,7 @@ impl Experiment {
     }
 
     /// Tries some seeds for a leader in the wanted site, and then settles for another.
-    fn baseline(&self, wanted: Option<usize>) -> Result<Option<Baseline>, String> {
+    fn baseline(&self, wanted: Option<usize>) -> Result<Option<Baseline>, Phrase> {
         let (number, mut fallback) = (self.seeds_used(), None);
         for attempt in 0..ATTEMPTS {
             let seed = 1 + number + attempt * SEEDS_MAX;
@@ -212,7 +212,7 @@ impl Experiment {
         let narration = narration::of(&self.plan, trial);
         let mut texts = narration.iter().enumerate().map(|(index, english)| {
             let translation = chinese.get(index).map(|text| (Language::Zh, (*text).to_owned()));
-            [(Language::En, english.to_text())].into_iter().chain(translation)
+            [(Language::En, english.to_string())].into_iter().chain(translation)
         });
         let mut scenario = Scenario { open_at: trial.telling_step, ..run.scenario };
         for (language, title) in texts.next().into_iter().flatten() {

@@ -8,8 +8,6 @@ use super::clients::Route;
 use super::fault::Fault;
 use super::trial::Trial;
 use super::{Experiment, Sample, narration, words};
-#[cfg(test)]
-use crate::model::phrase::declared;
 
 /// The table of failures.
 #[derive(Clone, Debug, Serialize)]
@@ -17,7 +15,7 @@ use crate::model::phrase::declared;
 #[non_exhaustive]
 pub struct Table {
     /// Of the four columns.
-    #[cfg_attr(test, ts(as = "Vec<declared::Phrase>"))]
+    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
     pub headings: Vec<Phrase>,
     /// One for each fault.
     pub rows: Vec<Row>,
@@ -26,7 +24,7 @@ pub struct Table {
     /// Without a fault; the median over the seeds with the scenario's own leader.
     pub latencies: Latencies,
     /// How the runs were made.
-    #[cfg_attr(test, ts(as = "Vec<declared::Phrase>"))]
+    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
     pub remarks: Vec<Phrase>,
     /// The number of runs of each row, without those that look for the worst case.
     pub runs: u32,
@@ -44,7 +42,7 @@ pub struct Row {
     /// The indices of a link's sites.
     pub(crate) between: Option<[usize; 2]>,
     /// The first column.
-    #[cfg_attr(test, ts(as = "declared::Phrase"))]
+    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
     pub name: Phrase,
     /// The other columns.
     pub cells: Vec<Cell>,
@@ -53,7 +51,7 @@ pub struct Row {
     /// The seed of the example, a typical run among those with the worst outcome.
     pub seed: u32,
     /// The example's title, and then its notes.
-    #[cfg_attr(test, ts(as = "Vec<declared::Phrase>"))]
+    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
     pub narration: Vec<Phrase>,
     /// In the example, before the fault.
     pub healthy: Latencies,
@@ -67,10 +65,10 @@ pub struct Row {
 #[non_exhaustive]
 pub struct Cell {
     /// The answer.
-    #[cfg_attr(test, ts(as = "declared::Phrase"))]
+    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
     pub text: Phrase,
     /// Its qualifications.
-    #[cfg_attr(test, ts(as = "Vec<declared::Phrase>"))]
+    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
     pub details: Vec<Phrase>,
     /// Its colour.
     pub mood: Mood,
@@ -141,7 +139,7 @@ pub struct Spread {
 #[non_exhaustive]
 pub struct Latencies {
     /// When it was measured, and who led.
-    #[cfg_attr(test, ts(as = "declared::Phrase"))]
+    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
     pub heading: Phrase,
     /// In the order of the sites.
     pub sites: Vec<Latency>,
@@ -154,7 +152,7 @@ pub struct Latencies {
 #[non_exhaustive]
 pub struct Latency {
     /// The time, or why there is none.
-    #[cfg_attr(test, ts(as = "declared::Phrase"))]
+    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
     pub text: Phrase,
     /// From the request to its acknowledgement.
     pub total_ms: Option<u64>,

@@ -14,15 +14,15 @@ const STANDBY: &str = "site ie n2\nsite ca n1 n3\nrtt ie ca 72\n";
 const SLOW_RAFT: &str =
     "raft\nset election-timeout-min 1000\nset election-timeout-max 2000\nset heartbeat 100";
 
-fn experiment(protocol: &str, rest: &str) -> Result<Experiment, String> {
+fn experiment(protocol: &str, rest: &str) -> Result<Experiment, Phrase> {
     with_seeds(protocol, rest, 4)
 }
 
-fn with_seeds(protocol: &str, rest: &str, seeds: u32) -> Result<Experiment, String> {
+fn with_seeds(protocol: &str, rest: &str, seeds: u32) -> Result<Experiment, Phrase> {
     let scenario = text::parse(&format!("protocol {protocol}\n{rest}")).unwrap();
-    let mut experiment = Experiment::new(&scenario, seeds).map_err(|why| why.english())?;
+    let mut experiment = Experiment::new(&scenario, seeds)?;
     while !experiment.is_done() {
-        experiment.advance().map_err(|why| why.english())?;
+        experiment.advance()?;
     }
     Ok(experiment)
 }
@@ -32,11 +32,11 @@ fn table(protocol: &str, rest: &str) -> Table {
 }
 
 fn answers(row: &Row) -> Vec<String> {
-    row.cells.iter().map(|cell| cell.text.english()).collect()
+    row.cells.iter().map(|cell| cell.text.to_string()).collect()
 }
 
 fn details(cell: &Cell) -> Vec<String> {
-    cell.details.iter().map(Phrase::english).collect()
+    cell.details.iter().map(ToString::to_string).collect()
 }
 
 fn times(latencies: &Latencies) -> Vec<Option<u64>> {
@@ -110,7 +110,7 @@ fn single_decree_paxos_needs_a_majority_too() {
 #[test]
 fn runs_on_different_shards_disagree() {
     let cell = &table("two_phase_commit", TWO).rows[1].cells[0];
-    assert_eq!([cell.text.english(), cell.details[0].english()], ["Varies", "yes in 6 of 12 runs"]);
+    assert_eq!([&cell.text, &cell.details[0]], ["Varies", "yes in 6 of 12 runs"]);
 }
 
 #[test]
@@ -118,7 +118,7 @@ fn a_recovery_time_names_the_sites_that_do_not_recover() {
     for (protocol, expected) in [("primary_backup", "ca: stalled"), ("quorum", "ie, ca: may stall")]
     {
         let cell = &table(protocol, TWO).rows[2].cells[2];
-        assert_eq!(cell.details.last().unwrap().english(), expected);
+        assert_eq!(cell.details.last().unwrap(), expected);
     }
     assert!(table("gossip", TWO).rows[2].cells[2].details.is_empty());
 }
@@ -127,7 +127,7 @@ fn a_recovery_time_names_the_sites_that_do_not_recover() {
 fn a_range_has_one_unit() {
     let ranges = [(217, 260), (975, 1200), (60, 2000), (1190, 1210)];
     assert_eq!(
-        ranges.map(|(low, high)| words::range(low, high).english()),
+        ranges.map(|(low, high)| words::range(low, high)),
         ["217–260 ms", "0.97–1.2 s", "0.06–2 s", "1.2 s"]
     );
 }
@@ -138,7 +138,7 @@ fn a_stall_that_comes_from_a_short_timeout_is_explained() {
     for (protocol, writes, warns) in [("raft", "No", true), (SLOW_RAFT, "Yes", false)] {
         let Table { rows, remarks, .. } = table(protocol, &far);
         assert_eq!(answers(&rows[0])[0], writes);
-        assert_eq!(remarks.iter().any(|it| it.english().contains("election timeout")), warns);
+        assert_eq!(remarks.iter().any(|it| it.as_str().contains("election timeout")), warns);
     }
 }
 
@@ -152,7 +152,7 @@ fn jitter_is_no_pause() {
 fn the_first_timeout_of_a_scenario_chooses_the_leader() {
     let table = table(SLOW_RAFT, &format!("{TWO}\ntimeout n4 election\n"));
     assert_eq!(times(&table.latencies), [Some(144), Some(74)]);
-    assert_eq!(table.latencies.heading.english(), "no failure: ca leads");
+    assert_eq!(table.latencies.heading, "no failure: ca leads");
 }
 
 #[test]
@@ -163,7 +163,7 @@ fn a_scenario_without_a_table_is_told_why() {
         ("raft", "site east n1\nsite west n2\nrtt east west 900", "No write succeeds"),
     ] {
         let error = experiment(protocol, rest).err().unwrap();
-        assert!(error.contains(reason), "{error}");
+        assert!(error.as_str().contains(reason), "{error}");
     }
 }
 

@@ -5,6 +5,7 @@ use crate::model::operation::{APPEND, GET, Operation, OperationKind, Outcome, PU
 use crate::model::view::NodeView;
 use crate::protocol::Sheet;
 use crate::world::{Status, World};
+use stdx::Phrase;
 
 /// The first letters of keys: some for every shard, and none that views use for nodes, terms or ballots.
 const INITIALS: &[u8] = b"xyzwfghacdmj";
@@ -38,7 +39,7 @@ pub(super) fn series(
     kind: OperationKind,
     variant: u32,
     count: usize,
-) -> Result<Vec<Operation>, String> {
+) -> Result<Vec<Operation>, Phrase> {
     let initial = char::from(INITIALS[variant as usize % INITIALS.len()]);
     let key = |number| format!("{initial}{number}");
     let replicas = replicas_of(world, &key(1));
@@ -89,5 +90,7 @@ fn shows(view: &NodeView, write: &Operation) -> bool {
     let fields = [&view.data, &view.durable, &view.volatile].into_iter().flatten();
     let cells = view.logs.iter().flat_map(|log| &log.cells).map(|cell| &cell.text);
     let texts = fields.flat_map(|field| [&field.name, &field.value]).chain(cells);
-    texts.flat_map(|text| text.split(|it: char| !it.is_alphanumeric())).any(|word| word == name)
+    texts
+        .flat_map(|text| text.as_str().split(|it: char| !it.is_alphanumeric()))
+        .any(|word| word == name)
 }

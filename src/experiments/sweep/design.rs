@@ -153,7 +153,7 @@ pub(super) fn caveats(config: &Config, reached: &Reached) -> Vec<Caveat> {
     let lasting = lasting.map(|goal| format!("eventually_{}", goal.name)).collect();
     let gap = |kind, what: &str, names: Vec<String>| {
         let text = format!("{what}: {}. `explore` decides that.", names.join(", "));
-        (!names.is_empty()).then(|| Caveat::gap(kind, text))
+        (!names.is_empty()).then(|| Caveat::gap(kind, text.into()))
     };
     let gaps = [
         gap(

@@ -4,6 +4,7 @@ use super::{Chaos, tolerance};
 use crate::model::action::ActionKind;
 use crate::timeline::Timeline;
 use crate::world::Config;
+use stdx::Phrase;
 
 /// Takes over the sites, with the clients and their timeouts, which have to fit the round trips.
 pub(super) fn keep_deployment(config: &mut Config, original: &Config) {
@@ -14,7 +15,7 @@ pub(super) fn keep_deployment(config: &mut Config, original: &Config) {
 }
 
 /// Now and then, a site fails, recovers or is cut off. Fails as [`tolerance::inject`] does.
-pub(super) fn disturb(timeline: &mut Timeline, chaos: &mut Chaos) -> Result<(), String> {
+pub(super) fn disturb(timeline: &mut Timeline, chaos: &mut Chaos) -> Result<(), Phrase> {
     let world = timeline.world();
     let site = chaos.below(world.sites().len() as u64) as usize;
     let action = match (chaos.below(60), world.has_failed(site)) {

@@ -7,6 +7,7 @@ use crate::model::budget::BudgetedEvent;
 use crate::protocol::tolerance::FaultKind;
 use crate::scenario::{Expectation, Scenario, Step};
 use consistency::Model;
+use stdx::Phrase;
 
 /// The most steps of one seed's walks. A design with costly handlers gets as many as fit into `WORK`.
 const STEPS_MAX: u64 = 2_500;
@@ -19,7 +20,7 @@ pub(super) fn walk(
     sweep: &mut Sweep<'_>,
     run: &mut SweepRun,
     step_work: u64,
-) -> Result<(), String> {
+) -> Result<(), Phrase> {
     let mut chaos = Chaos { seed: run.seed, salt: SWARM, count: 0 };
     let scenario = explore::searchable(&setting_out(sweep, &mut chaos));
     let mut plan = Request::usual(&scenario).plan;
@@ -41,11 +42,11 @@ pub(super) fn walk(
     sweep.reached.add_search(&scenario.config, &evidence);
     sweep.left_out.add_search(&evidence);
     let Some(found) = explore::run_of(&*search)? else { return Ok(()) };
-    let Finding::Violation { property, why } = &found.finding else { return Ok(()) };
+    let Finding::Violation { property, why, .. } = &found.finding else { return Ok(()) };
     run.failure = Some(match Model::of_id(property) {
-        _ if found.loop_start().is_some() => format!("{NO_PROGRESS}: {why}"),
-        Some(_) => format!("not {property}: {why}"),
-        None => format!("violated {property}: {why}"),
+        _ if found.loop_start().is_some() => format!("{NO_PROGRESS}: {why}").into(),
+        Some(_) => format!("not {property}: {why}").into(),
+        None => format!("violated {property}: {why}").into(),
     });
     let mut failing = explore::tell(&scenario, &found)?.scenario;
     // As with a timed run, the replay should fail.

@@ -11,6 +11,7 @@ use crate::model::ids::NodeId;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::timeline::{BranchId, Timeline};
 use crate::world::{Config, World};
+use stdx::Phrase;
 
 /// The longest jump of a clock, and the longest that one stands still, in milliseconds.
 const JUMP_MS: u64 = 2_000;
@@ -32,7 +33,7 @@ fn actions(timeline: &Timeline) -> impl Iterator<Item = &ActionKind> {
 }
 
 /// Takes an action if it is possible and within the fault model. Fails if a function of `tolerates(…)` does.
-pub(super) fn inject(timeline: &mut Timeline, kind: ActionKind) -> Result<(), String> {
+pub(super) fn inject(timeline: &mut Timeline, kind: ActionKind) -> Result<(), Phrase> {
     let world = timeline.world();
     if world.check(&kind).is_err() || world.overrules(&kind) || !design::allows(world, &kind) {
         return Ok(());
@@ -61,7 +62,7 @@ pub(super) fn inject(timeline: &mut Timeline, kind: ActionKind) -> Result<(), St
 }
 
 /// Now and then, loses a node's disk or skews its clock.
-pub(super) fn strain(timeline: &mut Timeline, chaos: &mut Chaos) -> Result<(), String> {
+pub(super) fn strain(timeline: &mut Timeline, chaos: &mut Chaos) -> Result<(), Phrase> {
     let node = NodeId(chaos.below(timeline.world().config().nodes.into()) as u16);
     // Losses are rare, or a protocol that tolerates only one would always get it before its first write.
     match chaos.below(40) {
@@ -185,11 +186,11 @@ impl LeftOut {
         let text = format!(
             "These declared faults happened in no run: {names} (`explore` tries the whole budget)."
         );
-        (!names.is_empty()).then(|| Caveat::gap("missing-fault", text))
+        (!names.is_empty()).then(|| Caveat::gap("missing-fault", text.into()))
     }
 
     pub fn caveat(&self) -> Option<Caveat> {
         let text = format!("These faults were left out: {}.", self.0.join(", "));
-        (!self.0.is_empty()).then(|| Caveat::note("faults", text))
+        (!self.0.is_empty()).then(|| Caveat::note("faults", text.into()))
     }
 }

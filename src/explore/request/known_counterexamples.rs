@@ -16,6 +16,7 @@
 //! breaks without it, unless its search goes level by level.
 
 use serde::Serialize;
+use stdx::Phrase;
 
 use crate::protocols::written::{self, examples};
 use crate::scenario::{Scenario, text};
@@ -63,10 +64,10 @@ pub struct Hunt<'a> {
 }
 
 impl<'a> Hunt<'a> {
-    fn parse(line: &'a str, is_larger: bool) -> Result<Self, String> {
+    fn parse(line: &'a str, is_larger: bool) -> Result<Self, Phrase> {
         let columns: Vec<&str> = line.split(COLUMN).map(str::trim).collect();
         let [named, rule, header, request, found, length] = columns[..] else {
-            return Err(format!("expected six columns, found {}", columns.len()));
+            return Err(format!("expected six columns, found {}", columns.len()).into());
         };
         let length = length
             .parse()
@@ -135,12 +136,12 @@ fn scenario(protocol: &str, header: &[&str], without: Option<&str>) -> String {
 ///
 /// # Errors
 /// The wrong line, with what was expected and what was found.
-pub fn hunts() -> Result<Vec<Hunt<'static>>, String> {
+pub fn hunts() -> Result<Vec<Hunt<'static>>, Phrase> {
     Ok(all_known()?.into_iter().filter(|hunt| hunt.has_rule).collect())
 }
 
 /// These, and those that are found with all rules on.
-pub(crate) fn all_known() -> Result<Vec<Hunt<'static>>, String> {
+pub(crate) fn all_known() -> Result<Vec<Hunt<'static>>, Phrase> {
     let mut known = read(TABLE)?;
     known.extend(read(examples::counterexamples())?);
     Ok(known)
@@ -150,11 +151,11 @@ pub(crate) fn all_known() -> Result<Vec<Hunt<'static>>, String> {
 ///
 /// # Errors
 /// The wrong line, with what was expected and what was found.
-pub fn hunt(protocol: &str, rule: &str) -> Result<Option<Hunt<'static>>, String> {
+pub fn hunt(protocol: &str, rule: &str) -> Result<Option<Hunt<'static>>, Phrase> {
     Ok(all_known()?.into_iter().find(|hunt| hunt.protocol == protocol && hunt.rule == rule))
 }
 
-fn read(table: &str) -> Result<Vec<Hunt<'_>>, String> {
+fn read(table: &str) -> Result<Vec<Hunt<'_>>, Phrase> {
     let mut is_larger = false;
     let mut hunts = Vec::new();
     for (number, line) in (1..).zip(table.lines()) {

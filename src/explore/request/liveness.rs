@@ -23,7 +23,7 @@ use crate::scenario::{Expectation, Step};
 use crate::world::repair::{PROGRESS_MS, repairs};
 use crate::world::{Schedule, World};
 use stdx::sorted_map::SortedSet;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// The most actions within which it must be so.
 const PROGRESS_ACTIONS: u32 = 5_000;
@@ -75,7 +75,7 @@ pub(in crate::explore) fn finding(
             ANSWERED | UNREPAIRED => unanswered(world, property == ANSWERED, outlook),
             _ => apart(world, property == CONVERGED, outlook),
         }?;
-        Some(Finding::Violation { property: property.to_owned(), why })
+        Some(Finding::Violation { property: property.to_owned(), why, goal: None })
     })
 }
 
@@ -113,7 +113,7 @@ fn when(is_repaired: bool) -> &'static str {
 }
 
 /// The client that gets no answer, in words.
-fn unanswered(world: &World, is_repaired: bool, outlook: &mut Outlook) -> Option<String> {
+fn unanswered(world: &World, is_repaired: bool, outlook: &mut Outlook) -> Option<Phrase> {
     let records = world.history().records();
     let open =
         |record: &&OperationRecord| record.completion.is_none() && record.gave_up_step.is_none();
@@ -131,7 +131,7 @@ fn unanswered(world: &World, is_repaired: bool, outlook: &mut Outlook) -> Option
     outlook.missed |= later.coverage().missed().0;
     let left = asked.iter().find(|id| is_open(&later, id.0 as usize))?;
     let record = later.history().records().get(left.0 as usize)?;
-    Some(worded!(
+    Some(phrase!(
         "client {0}’s {1} has no answer {2} ms {3}, with every message and timer on time.",
         record.client,
         record.operation,
@@ -149,7 +149,7 @@ pub(crate) fn expect_no_answer(world: &World, client: ClientId) -> Option<Step> 
 
 /// The `eventually_` of a text that stays false or, if copies are compared, two nodes that do not come to
 /// hold the same, in words.
-fn apart(world: &World, compares: bool, outlook: &mut Outlook) -> Option<String> {
+fn apart(world: &World, compares: bool, outlook: &mut Outlook) -> Option<Phrase> {
     let mut differs =
         |world: &World| compares.then(|| compared(world, &mut outlook.has_compared))?;
     let awaits = !world.config().is_design();
@@ -164,7 +164,7 @@ fn apart(world: &World, compares: bool, outlook: &mut Outlook) -> Option<String>
         return Some(awaited);
     }
     let Difference { key, sides: [(one, _), (other, _)] } = difference?;
-    Some(worded!(
+    Some(phrase!(
         "{0} and {1} differ in {2} all the {3} ms {4}, with every message and timer on time.",
         one,
         other,
@@ -177,15 +177,19 @@ fn apart(world: &World, compares: bool, outlook: &mut Outlook) -> Option<String>
 /// A key of which two nodes that are to hold the same hold different values, and these; `absent` where a node
 /// has none.
 pub(crate) struct Difference {
-    pub key: String,
-    pub sides: [(NodeId, String); 2],
+    pub key: Phrase,
+    pub sides: [(NodeId, Phrase); 2],
 }
 
 impl Difference {
     /// The steps with which a scenario claims it.
     pub fn expectations(self) -> [Step; 2] {
         let fact = format!("value {}", self.key);
-        let side = |(node, value)| Expectation::Fact { node, fact: fact.clone(), value };
+        let side = |(node, value): (NodeId, Phrase)| Expectation::Fact {
+            node,
+            fact: fact.clone(),
+            value: value.to_string(),
+        };
         self.sides.map(side).map(Step::Expect)
     }
 }
@@ -199,14 +203,14 @@ pub(crate) fn difference(world: &World) -> Option<Difference> {
 fn compared(world: &World, has_compared: &mut bool) -> Option<Difference> {
     let nodes = (0..world.config().nodes).map(NodeId);
     let data: Vec<_> = nodes.map(|node| (node, world.node_view(node).data)).collect();
-    let keys: SortedSet<&String> =
+    let keys: SortedSet<&Phrase> =
         data.iter().flat_map(|(_, data)| data).map(|field| &field.name).collect();
     keys.iter().copied().find_map(|key| {
         let value = |data: &[Field]| {
             let field = data.iter().find(|field| field.name == *key);
-            field.map_or_else(|| "absent".to_owned(), |field| field.value.clone())
+            field.map_or_else(|| "absent".into(), |field| field.value.clone())
         };
-        let holders = data.iter().filter(|(node, _)| world.keeps_copy(*node, key));
+        let holders = data.iter().filter(|(node, _)| world.keeps_copy(*node, key.as_str()));
         let mut copies = holders.map(|(node, data)| (*node, value(data)));
         let first = copies.next()?;
         let other =

@@ -118,7 +118,7 @@ impl Request {
         self.derived = (plan.budget, plan.properties);
     }
 
-    fn set_budget(&mut self, text: &str) -> Result<(), String> {
+    fn set_budget(&mut self, text: &str) -> Result<(), Phrase> {
         self.budget = self.budget.changed_by(text)?;
         let kept = if Budget::is_addition(text) { self.chosen } else { Budget::default() };
         self.chosen = kept.with_named(text);
@@ -146,7 +146,7 @@ impl Request {
     }
 
     /// The state space of the request, from the end of a scenario's steps.
-    pub(crate) fn worlds(&self, scenario: &Scenario) -> Result<Worlds, String> {
+    pub(crate) fn worlds(&self, scenario: &Scenario) -> Result<Worlds, Phrase> {
         let mut worlds = worlds_after(scenario, self.plan.clone())?;
         worlds.defaults = self.defaults(scenario);
         let is_walk = matches!(self.way.strategy, Strategy::Random | Strategy::Swarm);
@@ -174,14 +174,14 @@ impl Request {
              with a plus, as in --budget +crashes=1.",
             dropped.in_words()
         );
-        (!dropped.is_empty()).then(|| Caveat::note("dropped-budget", text))
+        (!dropped.is_empty()).then(|| Caveat::note("dropped-budget", text.into()))
     }
 
     /// Reads options, one a line.
     ///
     /// # Errors
     /// The option, with what was expected and what was found.
-    pub fn parse(scenario: &Scenario, lines: &str) -> Result<Self, String> {
+    pub fn parse(scenario: &Scenario, lines: &str) -> Result<Self, Phrase> {
         let mut request = Request::usual(scenario);
         for line in lines.lines().map(str::trim).filter(|line| !line.is_empty()) {
             let (option, value) = line.split_once(' ').unwrap_or((line, ""));
@@ -194,7 +194,7 @@ impl Request {
             request.set(scenario, option, value.trim())?;
         }
         if request.plan.properties.has_models() {
-            judge_is_there().map_err(|why| why.english())?;
+            judge_is_there()?;
         }
         Ok(request)
     }
@@ -204,7 +204,7 @@ impl Request {
     ///
     /// # Errors
     /// The option, with what was expected and what was found.
-    pub fn set(&mut self, scenario: &Scenario, option: &str, value: &str) -> Result<(), String> {
+    pub fn set(&mut self, scenario: &Scenario, option: &str, value: &str) -> Result<(), Phrase> {
         let plan = &mut self.plan;
         if plan.budget != self.derived.0 {
             (self.budget, self.chosen) = (plan.budget, plan.budget);
@@ -267,10 +267,10 @@ impl Request {
             "seed" => number(value, "a number").map(|seed| self.way.seed = seed.into()),
             "depth" => number(value, "a number").map(|depth| self.limits.depth = depth),
             "states" => number(value, "a number").map(|states| self.limits.states = states.into()),
-            _ => return Err(unknown("an option", &OPTIONS, option).english()),
+            _ => return Err(unknown("an option", &OPTIONS, option)),
         };
         self.derive_plan(scenario);
-        done.map_err(|expected| phrase!("{0}: {1}", option, expected).english())
+        done.map_err(|expected| phrase!("{0}: {1}", option, expected))
     }
 }
 
@@ -362,7 +362,7 @@ fn has_room(plan: &Plan) -> Result<(), Phrase> {
 
 /// The steps that a line stands for in a scenario.
 fn steps_of(line: &str, scenario: &Scenario) -> Result<Vec<Step>, Phrase> {
-    text::parse_steps(scenario, line).map_err(|error| Phrase::Plain(error.message))
+    text::parse_steps(scenario, line).map_err(|error| error.message)
 }
 
 fn silence(plan: &mut Plan, scenario: &Scenario, name: &str) -> Result<(), Phrase> {
@@ -397,8 +397,8 @@ fn judge_is_there() -> Result<(), Phrase> {
 ///
 /// # Errors
 /// The expected and the actual input.
-pub fn goal_of(goal: &str, scenario: &Scenario) -> Result<Goal, String> {
-    goal_in(goal, scenario).map_err(|why| why.english())
+pub fn goal_of(goal: &str, scenario: &Scenario) -> Result<Goal, Phrase> {
+    goal_in(goal, scenario)
 }
 
 fn goal_in(goal: &str, scenario: &Scenario) -> Result<Goal, Phrase> {
@@ -500,7 +500,7 @@ mod tests {
             ("speed 9", "expected an option (budget, "),
         ] {
             let error = Request::parse(&raft(), line).unwrap_err();
-            assert!(error.starts_with(words), "{line}: {error}");
+            assert!(error.as_str().starts_with(words), "{line}: {error}");
         }
         for (line, words) in [
             ("offer crash n9", "allow: "),
@@ -508,11 +508,21 @@ mod tests {
             ("offer clock n1 rate 500", "allow: expected what a budget can allow, found “clock n1"),
         ] {
             let error = Request::parse(&raft(), line).unwrap_err();
-            assert!(error.starts_with(words), "{line}: {error}");
+            assert!(error.as_str().starts_with(words), "{line}: {error}");
         }
         let many = "offer crash n1 n2\n".repeat(OFFERS_MAX / 2);
-        assert!(Request::parse(&raft(), &many).unwrap_err().starts_with("allow: expected at most"));
+        assert!(
+            Request::parse(&raft(), &many)
+                .unwrap_err()
+                .as_str()
+                .starts_with("allow: expected at most")
+        );
         let many = "offer get x\n".repeat(OFFERS_MAX + 1);
-        assert!(Request::parse(&raft(), &many).unwrap_err().starts_with("allow: expected at most"));
+        assert!(
+            Request::parse(&raft(), &many)
+                .unwrap_err()
+                .as_str()
+                .starts_with("allow: expected at most")
+        );
     }
 }

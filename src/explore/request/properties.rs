@@ -12,14 +12,13 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
 use crate::explore::search::Finding;
-use crate::history::OperationRecord;
-use crate::history::judge_run;
 use crate::history::promise::judge_promise;
+use crate::history::{OperationRecord, judge_run};
 use crate::model::operation::Text;
 use crate::world::{Config, World};
 use consistency::{MODELS, Model, Verdict};
-use stdx::compact_sort;
 use stdx::stable_hash::hash_reading;
+use stdx::{Phrase, compact_sort};
 
 /// A set of properties; a bit for each consistency model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -155,7 +154,7 @@ enum Judgement {
     Holds,
     Violated(Finding),
     /// Why it could not be said.
-    Open(String),
+    Open(Phrase),
 }
 
 impl Judged {
@@ -176,7 +175,7 @@ impl Judged {
     }
 
     /// The hash of each history judged, with the reason if it stayed undecided.
-    pub fn histories(&self) -> Vec<(u64, Option<String>)> {
+    pub fn histories(&self) -> Vec<(u64, Option<Phrase>)> {
         let verdicts = self.verdicts.lock().unwrap_or_else(PoisonError::into_inner);
         let histories = verdicts.iter().map(|(hash, judgement)| match judgement {
             Judgement::Open(why) => (*hash, Some(why.clone())),
@@ -186,7 +185,7 @@ impl Judged {
     }
 
     /// The number of histories judged, the number of those that stayed undecided, and one reason.
-    pub fn counts(&self) -> (u64, u64, Option<String>) {
+    pub fn counts(&self) -> (u64, u64, Option<Phrase>) {
         let verdicts = self.verdicts.lock().unwrap_or_else(PoisonError::into_inner);
         let reasons = verdicts.values().filter_map(|judgement| match judgement {
             Judgement::Open(why) => Some(why),
@@ -210,14 +209,14 @@ fn judge(world: &World, properties: Properties) -> Judgement {
             Ok(Verdict::Violated(violation)) => {
                 let property = model.info().id.to_owned();
                 let why = violation.explanation;
-                return Judgement::Violated(Finding::Violation { property, why });
+                return Judgement::Violated(Finding::Violation { property, why, goal: None });
             }
             Ok(Verdict::GaveUp(why) | Verdict::NotApplicable(why)) | Err(why) => {
                 open = Some(why.to_owned());
             }
         }
     }
-    open.map_or(Judgement::Holds, Judgement::Open)
+    open.map_or(Judgement::Holds, |why| Judgement::Open(why.into()))
 }
 
 fn returned_after(record: &OperationRecord, since: u64) -> bool {

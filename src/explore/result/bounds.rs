@@ -1,7 +1,7 @@
 //! The bounds that cut off runs of a search, as caveats. The line of the verdict repeats them.
 
 use stdx::conclusion::BOUND;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 use crate::explore::request::budgeted_event_of;
 use crate::explore::states::{Evidence, Verdict, Worlds};
@@ -16,10 +16,10 @@ pub(super) const DEFAULT_BUDGET: &str = "default-budget";
 
 pub(super) fn caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     let (cutoffs, mut caveats) = (evidence.cutoffs(), Vec::new());
-    let mut omit = |text: String| caveats.push(Caveat::note(BOUND, text));
+    let mut omit = |text: Phrase| caveats.push(Caveat::note(BOUND, text));
     let declared = declared(worlds, evidence);
     if !declared.is_empty() {
-        omit(worded!("These declared bounds cut off runs: {0}.", declared.join(", ")));
+        omit(phrase!("These declared bounds cut off runs: {0}.", declared.join(", ")));
     }
     if let Some(sentence) = longest_jump(worlds) {
         omit(sentence);
@@ -27,18 +27,18 @@ pub(super) fn caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     if cutoffs.contains(Cutoff::OldConnection) {
         let text = "No message of a stream's old connection arrived after one of its new connection; \
                     cluster(ordered=False) tries that order.";
-        omit(text.to_owned());
+        omit(text.into());
     }
     let goals = worlds.goals().iter().filter(|it| evidence.cycles.unfollowed.contains(&it.line));
     for goal in goals {
-        omit(worded!(
+        omit(phrase!(
             "Beyond the budget, not all runs without faults were followed after eventually_{0} became true.",
             goal.name
         ));
     }
     let lines: Vec<String> = evidence.idle_choices().map(|line| line.to_string()).collect();
     if !lines.is_empty() && !worlds.goals().is_empty() {
-        omit(worded!(
+        omit(phrase!(
             "No run repeats for ever an outcome of choose with which its action has no effect (lines: {0}).",
             lines.join(", ")
         ));
@@ -49,14 +49,14 @@ pub(super) fn caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
 }
 
 /// The bound on the length of a clock's jump, if the search tries jumps of any length up to a bound.
-pub(super) fn longest_jump(worlds: &Worlds) -> Option<String> {
+pub(super) fn longest_jump(worlds: &Worlds) -> Option<Phrase> {
     let plan = worlds.plan();
     let has_jumps = worlds.origin().config().design().is_some_and(|it| it.reads_clock)
         && plan.budget.of(BudgetedEvent::Jump) > 0
         && !plan.is_narrowed(BudgetedEvent::Jump);
     let most =
         if worlds.defaults.has_default_jump { SPAN_MS_MAX } else { plan.wait_ms.min(SPAN_MS_MAX) };
-    has_jumps.then(|| worded!("A jump sets a clock ahead by up to {0} ms (--wait).", most))
+    has_jumps.then(|| phrase!("A jump sets a clock ahead by up to {0} ms (--wait).", most))
 }
 
 /// The caveat for runs in which clients had used up the operations of some kind.
@@ -75,12 +75,11 @@ fn offers(worlds: &Worlds, evidence: &Evidence) -> Option<Caveat> {
             DEFAULT_BUDGET,
             "The default operations ran out, and a search with more did not end. Name them with \
              --allow."
-                .to_owned(),
+                .into(),
         ),
-        false => Caveat::note(
-            BOUND,
-            "Each allowed operation was called at most once (--allow).".to_owned(),
-        ),
+        false => {
+            Caveat::note(BOUND, "Each allowed operation was called at most once (--allow).".into())
+        }
     })
 }
 
@@ -132,28 +131,28 @@ fn defaults(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     let open = refused(worlds, evidence, kinds().filter(|kind| !is_covered(kind))).join(", ");
     let mut caveats = Vec::new();
     if !covered.is_empty() {
-        let text = worded!(
+        let text = phrase!(
             "No bound is declared for these events, so a further search covered any number of them: {0}.",
             covered.join(", ")
         );
         caveats.push(Caveat::note("widened", text));
     }
     if evidence.lacks_widening(worlds) && !open.is_empty() {
-        let text = worded!(
+        let text = phrase!(
             "These default bounds cut off runs, and a search without them did not end: {0}. Declare them in \
              budget(…) or with --budget, or raise --states.",
             open
         );
         caveats.push(Caveat::gap(DEFAULT_BUDGET, text));
     } else if !open.is_empty() {
-        let text = worded!("These default bounds cut off runs: {0} (--budget sets others).", open);
+        let text = phrase!("These default bounds cut off runs: {0} (--budget sets others).", open);
         caveats.push(Caveat::note(BOUND, text));
     }
     caveats
 }
 
 /// The sentence on the default that hid a run from the first search.
-pub(super) fn exceeded_default(worlds: &Worlds, actions: &[Action]) -> Option<String> {
+pub(super) fn exceeded_default(worlds: &Worlds, actions: &[Action]) -> Option<Phrase> {
     let (offers, budget) = (&worlds.plan().offers, worlds.defaults.budget);
     let calls = actions.iter().filter_map(|action| match &action.kind {
         ActionKind::Invoke { operation, .. } => Some(operation),
@@ -165,14 +164,14 @@ pub(super) fn exceeded_default(worlds: &Worlds, actions: &[Action]) -> Option<St
     });
     if exceeds_offers {
         let offers: Vec<String> = offers.iter().map(ToString::to_string).collect();
-        return Some(worded!(
+        return Some(phrase!(
             "This run needs more than the default operations ({0}). To assume such a bound, name the \
              operations with --allow.",
             offers.join("; ")
         ));
     }
     (!budget.is_empty()).then(|| {
-        worded!(
+        phrase!(
             "This run was found only without the default budget ({0}). To assume such a bound, declare it \
              in budget(…) or with --budget.",
             budget.in_words()

@@ -14,7 +14,7 @@ use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::protocol::choice::RANDOM_OUTCOMES_MAX;
 use crate::scenario::{Expectation, Step, text};
 use crate::world::{Status, World};
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// The kind of caveat, and the verdict, for a `sometimes_` function that was never true.
 pub(super) const UNREACHED: &str = "unreached";
@@ -39,7 +39,7 @@ pub fn search_caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     }
     if origin.step() > 0 && !evidence.has_transition {
         let text = "No event was possible after the steps of the scenario.";
-        caveats.push(Caveat::gap("handlers", text.to_owned()));
+        caveats.push(Caveat::gap("handlers", text.into()));
     }
     caveats.extend(missing_faults(origin, plan, evidence));
     caveats.extend(idle_offers(origin, plan, evidence.offers));
@@ -50,7 +50,7 @@ pub fn search_caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     if worlds.dead_end_steps.get().is_some() {
         let text = "Some runs reach a dead end, where nothing can happen any more. That is a deadlock, \
                     unless the work is done there.";
-        caveats.push(Caveat::note("dead-end", text.to_owned()));
+        caveats.push(Caveat::note("dead-end", text.into()));
     }
     caveats
 }
@@ -61,7 +61,7 @@ fn unchecked(worlds: &Worlds) -> Vec<Caveat> {
     let name = |invariant: u8| origin.sheet().invariants[usize::from(invariant)].id;
     let ignored: Vec<&str> = worlds.ignored().iter().map(|it| name(it.invariant)).collect();
     if !ignored.is_empty() {
-        let text = worded!("Already violated at the start, so ignored: {0}.", ignored.join(", "));
+        let text = phrase!("Already violated at the start, so ignored: {0}.", ignored.join(", "));
         caveats.push(Caveat::gap("ignored", text));
     }
     let checked = plan.properties;
@@ -75,7 +75,7 @@ fn unchecked(worlds: &Worlds) -> Vec<Caveat> {
         false => checked.names().filter(|word| !Properties::USUAL.contains(word)).collect(),
     };
     if !left.is_empty() {
-        let text = worded!("These properties were not checked: {0}.", left.join(", "));
+        let text = phrase!("These properties were not checked: {0}.", left.join(", "));
         caveats.push(Caveat::gap("unchecked", text));
     }
     caveats
@@ -104,7 +104,7 @@ fn without_evidence(origin: &World, properties: Properties, evidence: &Evidence)
     if let Some(why) = evidence.undecided().next() {
         let (undecided, all) = (evidence.undecided().count(), evidence.judged());
         let text =
-            worded!("{0} of {1|history|histories} stayed undecided: {2}.", undecided, all, why);
+            phrase!("{0} of {1|history|histories} stayed undecided: {2}.", undecided, all, why);
         caveats.push(Caveat::gap("undecided", text));
     }
     caveats
@@ -113,7 +113,7 @@ fn without_evidence(origin: &World, properties: Properties, evidence: &Evidence)
 fn untested_asserts(origin: &World, evidence: &Evidence) -> Option<Caveat> {
     let lines = origin.config().code()?.program().untested_asserts(&evidence.lines);
     let lines: Vec<String> = lines.iter().map(ToString::to_string).collect();
-    let text = || worded!("No assert ran (lines: {0}).", lines.join(", "));
+    let text = || phrase!("No assert ran (lines: {0}).", lines.join(", "));
     (!lines.is_empty()).then(|| Caveat::gap("assertions", text()))
 }
 
@@ -128,7 +128,7 @@ fn without_requests(origin: &World, evidence: &Evidence) -> Option<Caveat> {
     let text =
         "No client sent a request, so the properties of the data were not tested.".to_owned();
     let inconclusive = config.definition.is_none() && !has_leaders && origin.step() == 0;
-    Some(Caveat { kind: "no-requests", text, inconclusive })
+    Some(Caveat { kind: "no-requests", text: text.into(), inconclusive })
 }
 
 /// The faults of the budget that were possible in no state.
@@ -145,9 +145,9 @@ fn missing_faults(origin: &World, plan: &Plan, evidence: &Evidence) -> Option<Ca
         ["disks"] if plan.budget.of(BudgetedEvent::Crash) == 0 => {
             "No disk was lost, because only a crashed node can lose one; add crashes=1 to the \
                 budget."
-                .to_owned()
+                .into()
         }
-        _ => worded!("These declared faults happened in no run: {0}.", missing.join(", ")),
+        _ => phrase!("These declared faults happened in no run: {0}.", missing.join(", ")),
     };
     Some(Caveat::gap("missing-fault", text))
 }
@@ -155,12 +155,13 @@ fn missing_faults(origin: &World, plan: &Plan, evidence: &Evidence) -> Option<Ca
 /// The allowed operations and actions that were possible in no state.
 fn idle_offers(origin: &World, plan: &Plan, happened: u32) -> Option<Caveat> {
     let act = |kind: &ActionKind| text::print_step(origin.sheet(), &Step::Act(kind.clone()));
-    let all = plan.offers.iter().map(ToString::to_string).chain(plan.acts.iter().map(act));
+    let all = plan.offers.iter().map(Say::said).chain(plan.acts.iter().map(act));
     // The default operations are on offer even where the budget has none.
     let first = if plan.has_usual_offers(origin.sheet()) { plan.offers.len() } else { 0 };
     let idle = all.enumerate().skip(first).filter(|(place, _)| happened >> place & 1 == 0);
-    let idle: Vec<String> = idle.map(|(_, line)| line).collect();
-    let text = || worded!("These allowed events never happened: {0}.", idle.join("; "));
+    let idle: Vec<Phrase> = idle.map(|(_, line)| line).collect();
+    let text =
+        || phrase!("These allowed events never happened: {0}.", Phrase::join(idle.clone(), "; "));
     let inconclusive = (plan.offers.len()..).zip(&plan.acts).any(|(place, act)| {
         happened >> place & 1 == 0 && budgeted_event_of(act).is_some_and(BudgetedEvent::is_fault)
     });
@@ -176,9 +177,9 @@ fn unreached(origin: &World, evidence: &Evidence) -> Vec<Caveat> {
             UNREACHED,
             match evidence.failures.iter().find(|(line, _)| *line == property.line) {
                 Some((_, why)) => {
-                    worded!("{0} was true in no state, and failed in some: {1}.", name, why)
+                    phrase!("{0} was true in no state, and failed in some: {1}.", name, why)
                 }
-                None => worded!("{0} was true in no state.", name),
+                None => phrase!("{0} was true in no state.", name),
             },
         )
     };
@@ -189,7 +190,7 @@ fn unreached(origin: &World, evidence: &Evidence) -> Vec<Caveat> {
 fn failed_constraint(origin: &World, evidence: &Evidence) -> Option<Caveat> {
     let constraint = origin.config().constraint()?;
     let (_, why) = evidence.failures.iter().find(|(line, _)| *line == constraint.line)?;
-    let text = worded!("The constraint {0} failed in some states: {1}.", constraint.name, why);
+    let text = phrase!("The constraint {0} failed in some states: {1}.", constraint.name, why);
     Some(Caveat::gap("constraint", text))
 }
 
@@ -198,7 +199,7 @@ fn abstractions(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat>
     let mut caveats = Vec::new();
     caveats.extend(origin.config().module().map(|_| evidence.digests.caveat()));
     if let Some(growing) = &evidence.cycles.growing {
-        let text = worded!(
+        let text = phrase!(
             "The search cannot end: no state repeats in some runs, since these seem to grow without bound: \
              {0}. Bound them, or declare cluster(constraint=…), to get a verdict.",
             growing
@@ -206,7 +207,7 @@ fn abstractions(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat>
         caveats.push(Caveat::gap("unbounded", text));
     }
     if evidence.cutoffs().contains(Cutoff::Outcomes) {
-        let text = worded!(
+        let text = phrase!(
             "A range was too large to try every outcome. The limits are {0} outcomes of a random draw, \
              {1} of all choices in one step, and {2} initial states. Choose in several steps.",
             RANDOM_OUTCOMES_MAX,
@@ -232,27 +233,27 @@ fn clock(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat> {
     }
     if !evidence.has_time_passed {
         let text = "now() never advanced. Give the budget timers, waits or jumps.";
-        return vec![Caveat::gap("clock", text.to_owned())];
+        return vec![Caveat::gap("clock", text.into())];
     }
     if config.code().is_none() {
-        let text = worded!(
+        let text = phrase!(
             "The clock advanced only to the due times of timers, or by {0} ms with a wait or a jump.",
             plan.wait_ms
         );
         return vec![Caveat::note("clock", text)];
     }
     let text = |gap: Cutoff| match gap {
-        Cutoff::ExactTime => worded!(
+        Cutoff::ExactTime => phrase!(
             "The code needs the exact value of a time, as in a text, a reply, an index or a product of \
              times. Only the earliest moment and one {0} ms later were tried; --wait tries another.",
             plan.wait_ms
         ),
-        Cutoff::ComplexTime => worded!(
+        Cutoff::ComplexTime => phrase!(
             "The comparisons with now() have too many cases, so some times were not tried. Bound the loops \
              that depend on a time, or give the budget fewer than {0} waits.",
             plan.budget.of(BudgetedEvent::Wait).max(1)
         ),
-        _ => worded!(
+        _ => phrase!(
             "A comparison with now() changes only after {0} ms, where the clock ends. Use shorter times, or \
              None for “never”.",
             crate::world::bounds::CLOCK_MS_MAX
@@ -263,10 +264,10 @@ fn clock(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat> {
     gaps.map(|gap| Caveat::gap("clock", text(gap))).collect()
 }
 
-pub(super) fn cluster_size(origin: &World) -> String {
+pub(super) fn cluster_size(origin: &World) -> Phrase {
     let config = origin.config();
     let clients = if origin.sheet().operations.is_empty() { 0 } else { config.clients };
-    worded!("One cluster was searched (nodes: {0}, clients: {1}).", config.nodes, clients)
+    phrase!("One cluster was searched (nodes: {0}, clients: {1}).", config.nodes, clients)
 }
 
 /// The kinds of event that the budget lacks, and that could have happened.
@@ -286,10 +287,10 @@ pub(super) fn absent_kinds(origin: &World, plan: &Plan) -> Vec<&'static str> {
     kinds.filter(|(_, number)| *number == 0).map(|(word, _)| word).filter(applies).collect()
 }
 
-pub(super) fn absent_in_words(absent: &[&str]) -> Option<String> {
+pub(super) fn absent_in_words(absent: &[&str]) -> Option<Phrase> {
     let names: Vec<&str> =
         absent.iter().filter_map(|word| Some(BudgetedEvent::of_word(word)?.name())).collect();
-    (!names.is_empty()).then(|| worded!("The budget has no {0}.", names.join(", ")))
+    (!names.is_empty()).then(|| phrase!("The budget has no {0}.", names.join(", ")))
 }
 
 /// The bounds of the model that was searched.
@@ -302,7 +303,7 @@ fn assumptions(origin: &World, plan: &Plan) -> Vec<Caveat> {
     if plan.reductions.dead && config.source().is_some_and(|it| it.declarations.has_obsolete) {
         let text = "The obsolete_ functions were trusted to stay true. Switch the reduction “obsolete” off \
                     to search without that assumption.";
-        caveats.push(Caveat::note("obsolete", text.to_owned()));
+        caveats.push(Caveat::note("obsolete", text.into()));
     }
     caveats
 }
@@ -349,11 +350,10 @@ pub fn run_caveats(worlds: &Worlds, run: &FoundRun) -> Vec<Caveat> {
         Extent::Widened => exceeded_default(worlds, &run.actions),
         Extent::WholeGraph => Some(
             "This run goes beyond the budget: after the faults, timers and waits cost nothing, and an \
-             eventually_ function must become true again and again."
-                .to_owned(),
+             eventually_ function must become true again and again.".into(),
         ),
         _ => (left.is_none() && worlds.is_design() && run.loop_start().is_none()).then(|| {
-            "This run has more timers than the budget: the check of liveness came upon it.".to_owned()
+            "This run has more timers than the budget: the check of liveness came upon it.".into()
         }),
     };
     caveats.extend(beyond.map(|text| Caveat::note("beyond-budget", text)));
@@ -364,7 +364,7 @@ pub fn run_caveats(worlds: &Worlds, run: &FoundRun) -> Vec<Caveat> {
         && worlds.plan().budget.of(BudgetedEvent::Cut) == 0
     {
         let text = "At “heal” a broken stream reconnects, which costs nothing, like every repair.";
-        caveats.push(Caveat::note("beyond-budget", text.to_owned()));
+        caveats.push(Caveat::note("beyond-budget", text.into()));
     }
     caveats.extend(slow_message(worlds).filter(|_| has_slow_message));
     let sees_running_alone = |it: &language::Handler| {
@@ -375,7 +375,7 @@ pub fn run_caveats(worlds: &Worlds, run: &FoundRun) -> Vec<Caveat> {
         && own.any(|(invariant, function)| invariant.id == property && sees_running_alone(function))
         && !down.is_empty()
     {
-        let text = worded!(
+        let text = phrase!(
             "An invariant sees only the running nodes, and nothing on the disk of a crashed one: {0}.",
             down.join(", ")
         );
@@ -398,7 +398,7 @@ fn overtaken_timer(
     let is_overtaken =
         |other: &&(NodeId, TimerId)| other.1 != fired.1 && span_ms(**other) < span_ms(fired);
     let other = *started.iter().take_while(|other| **other != fired).find(is_overtaken)?;
-    let text = worded!(
+    let text = phrase!(
         "The timer “{0}” of {1} ({2} ms) fires before “{3}” of {4} ({5} ms), which was started earlier. A \
          search fires timers in any order; in real time this needs a pause or a wrong clock.",
         name(fired.1),

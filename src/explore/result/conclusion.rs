@@ -1,7 +1,7 @@
 //! The conclusion of a search. The command line, the page, the grader and `api` all get theirs here.
 
 use stdx::conclusion::{Conclusion, Findings, INTERRUPTED, LIMIT};
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 use super::exploration::Exploration;
 use super::report::SearchReport;
@@ -20,7 +20,7 @@ pub struct SearchFacts {
     report: Option<SearchReport>,
     caveats: Vec<Caveat>,
     /// The kind and text of the reason why the caller ended the search early.
-    cut: Option<(&'static str, String)>,
+    cut: Option<(&'static str, Phrase)>,
 }
 
 impl SearchFacts {
@@ -42,7 +42,9 @@ impl SearchFacts {
         let mut ends = [Found, Exhausted, StatesReached, DepthReached].into_iter();
         let progress = ends.find(|end| end.word() == view.progress).unwrap_or(Running);
         let finding = (progress == Found).then(|| match view.property {
-            Some(property) => Finding::Violation { property, why: view.why.unwrap_or_default() },
+            Some(property) => {
+                Finding::Violation { property, why: view.why.unwrap_or_default(), goal: None }
+            }
             None => Finding::Goal,
         });
         SearchFacts::new(progress, view.distinct, finding, search.report(), search.caveats())
@@ -50,7 +52,7 @@ impl SearchFacts {
 
     /// Names the limit or interruption that ended the search, in the caller's terms.
     #[must_use]
-    pub fn cut_short(self, cut: Option<(&'static str, String)>) -> Self {
+    pub fn cut_short(self, cut: Option<(&'static str, Phrase)>) -> Self {
         SearchFacts { cut, ..self }
     }
 
@@ -63,7 +65,7 @@ impl SearchFacts {
     /// Whether no run violates a property or, in a search for a goal, reaches the goal.
     pub fn conclusion(&self) -> Conclusion {
         match &self.finding {
-            Some(Finding::Violation { property, why }) => {
+            Some(Finding::Violation { property, why, .. }) => {
                 let violated = self
                     .report
                     .iter()
@@ -72,7 +74,7 @@ impl SearchFacts {
                 let name =
                     violated.filter(|it| it.kind == "liveness").map_or(property, |it| &it.name);
                 return Conclusion::violated("counterexample", why)
-                    .with_summary(worded!("A run violates {0}.", name));
+                    .with_summary(phrase!("A run violates {0}.", name));
             }
             Some(Finding::Goal) => {
                 return Conclusion::violated(
@@ -102,13 +104,13 @@ impl SearchFacts {
     }
 
     /// The summary of a pass. It says if no bound cut off a run; otherwise the omissions name the bounds.
-    pub(crate) fn with_completeness(&self, summary: &str) -> String {
+    pub(crate) fn with_completeness(&self, summary: &str) -> Phrase {
         let has_all_runs = self.report.as_ref().is_some_and(|report| {
             !report.is_sampled && report.properties.iter().all(|it| it.verdict != "undecided")
         });
         match has_all_runs && !self.caveats.iter().any(Caveat::is_omission) {
-            true => worded!("{0} No bound cut off a run.", summary),
-            false => summary.to_owned(),
+            true => phrase!("{0} No bound cut off a run.", summary),
+            false => summary.into(),
         }
     }
 

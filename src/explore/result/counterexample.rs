@@ -2,6 +2,7 @@
 //! was found expected at its end.
 
 use serde::Serialize;
+use stdx::{Phrase, Say};
 
 use crate::explore::request::liveness::{Difference, difference, expect_no_answer, is_liveness};
 use crate::explore::request::{CONVERGED, Goal, LIVENESS, UNREPAIRED};
@@ -45,7 +46,8 @@ pub struct Story {
     /// Its link.
     pub link: String,
     /// Its actions, each as a line of the scenario.
-    pub lines: Vec<String>,
+    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
+    pub lines: Vec<Phrase>,
 }
 
 /// The words under which a run is sent to others.
@@ -63,7 +65,7 @@ pub struct Caption {
 ///
 /// # Errors
 /// An action that the timeline refuses: the search and the timeline disagree, a bug.
-pub fn tell(scenario: &Scenario, run: &FoundRun) -> Result<Story, String> {
+pub fn tell(scenario: &Scenario, run: &FoundRun) -> Result<Story, Phrase> {
     tell_with(scenario, run, None)
 }
 
@@ -75,14 +77,14 @@ pub fn tell_with(
     scenario: &Scenario,
     run: &FoundRun,
     caption: Option<&Caption>,
-) -> Result<Story, String> {
+) -> Result<Story, Phrase> {
     let FoundRun { actions, finding, goal } = run;
-    let mut timeline = Timeline::open(scenario.clone()).map_err(|error| error.to_string())?;
+    let mut timeline = Timeline::open(scenario.clone()).map_err(|error| error.said())?;
     let begun = timeline.length(BranchId(0));
     timeline.seek(BranchId(0), begun);
     let own_steps = scenario.steps.len();
     for action in actions {
-        timeline.act(action).map_err(|refusal| refusal.to_string())?;
+        timeline.act(action).map_err(|refusal| refusal.said())?;
     }
     let end = timeline.cursor();
     let end = Moment { branch: end.branch, index: timeline.length(end.branch) };
@@ -116,9 +118,9 @@ pub fn tell_with(
         Goal::Leaders(_) | Goal::Candidates(_) => None,
     }));
     match finding {
-        Finding::Violation { why, .. } if run.loop_start().is_some() => told
-            .steps
-            .extend(caption.is_none().then(|| Step::Note(Language::En, note_of(run, why)))),
+        Finding::Violation { why, .. } if run.loop_start().is_some() => told.steps.extend(
+            caption.is_none().then(|| Step::Note(Language::En, note_of(run, why.as_str()))),
+        ),
         Finding::Violation { property, .. } => {
             told.steps.extend(afterwards(&timeline, end, property, caption.is_some()))
         }
@@ -179,7 +181,7 @@ fn afterwards(timeline: &Timeline, end: Moment, property: &str, has_note: bool) 
     if [CONVERGED, LIVENESS].contains(&property) {
         // A scenario cannot expect an `eventually_` function.
         let awaited = after.awaited().filter(|_| !has_note);
-        steps.extend(awaited.map(|why| Step::Note(Language::En, one_line(&why))));
+        steps.extend(awaited.map(|why| Step::Note(Language::En, one_line(why.as_str()))));
         let found = difference(&after).filter(|_| property == CONVERGED);
         steps.extend(found.into_iter().flat_map(Difference::expectations));
         return steps;

@@ -10,6 +10,7 @@
 use std::cell::OnceCell;
 
 use serde::Serialize;
+use stdx::{Phrase, Say};
 
 use super::caveats::{run_caveats, search_caveats};
 use super::counterexample::{FoundRun, searchable};
@@ -35,7 +36,7 @@ pub trait Exploration {
     ///
     /// # Errors
     /// The run cannot be repeated, a bug.
-    fn run(&self) -> Result<Option<FoundRun>, String>;
+    fn run(&self) -> Result<Option<FoundRun>, Phrase>;
 
     /// The scenario from whose end the search began, for [`crate::explore::tell`].
     fn scenario(&self) -> &Scenario;
@@ -87,7 +88,8 @@ pub struct ExplorationView {
     /// The stable name of the property that is false, where one is.
     pub property: Option<String>,
     /// Why it is false, or what goal was reached; nothing where nothing was found.
-    pub why: Option<String>,
+    #[cfg_attr(test, ts(as = "Option<stdx::Untranslated>"))]
+    pub why: Option<Phrase>,
 }
 
 struct WorldsExploration {
@@ -95,14 +97,14 @@ struct WorldsExploration {
     search: Box<dyn Search<Worlds>>,
     strategy: &'static str,
     /// Made once something is found.
-    found: OnceCell<Result<Option<FoundRun>, String>>,
+    found: OnceCell<Result<Option<FoundRun>, Phrase>>,
 }
 
 /// Begins to explore what can happen after a scenario's steps.
 ///
 /// # Errors
 /// The wrong option of the request, or why the scenario cannot be carried out.
-pub fn open(scenario: &Scenario, request: &str) -> Result<Box<dyn Exploration>, String> {
+pub fn open(scenario: &Scenario, request: &str) -> Result<Box<dyn Exploration>, Phrase> {
     let mut scenario = searchable(scenario);
     let request = Request::parse(&scenario, request)?;
     let Request { way, limits, .. } = request;
@@ -117,8 +119,8 @@ pub fn open(scenario: &Scenario, request: &str) -> Result<Box<dyn Exploration>, 
 ///
 /// # Errors
 /// Why the scenario cannot be carried out.
-pub fn worlds_after(scenario: &Scenario, plan: Plan) -> Result<Worlds, String> {
-    let timeline = Timeline::open(scenario.clone()).map_err(|error| error.to_string())?;
+pub fn worlds_after(scenario: &Scenario, plan: Plan) -> Result<Worlds, Phrase> {
+    let timeline = Timeline::open(scenario.clone()).map_err(|error| error.said())?;
     Ok(Worlds::new(timeline.world_at(BranchId(0), timeline.length(BranchId(0))), plan))
 }
 
@@ -133,10 +135,10 @@ impl Exploration for WorldsExploration {
         let (judged, open, _) = self.search.space().judged();
         let run = self.run().ok().flatten();
         let (property, why) = match run.as_ref().map(|run| &run.finding).or(self.search.finding()) {
-            Some(Finding::Violation { property, why }) => {
+            Some(Finding::Violation { property, why, .. }) => {
                 (Some(property.clone()), Some(why.clone()))
             }
-            Some(Finding::Goal) => (None, Some("the goal is reached".to_owned())),
+            Some(Finding::Goal) => (None, Some("the goal is reached".into())),
             None => (None, None),
         };
         ExplorationView {
@@ -163,7 +165,7 @@ impl Exploration for WorldsExploration {
         }
     }
 
-    fn run(&self) -> Result<Option<FoundRun>, String> {
+    fn run(&self) -> Result<Option<FoundRun>, Phrase> {
         match self.search.finding() {
             Some(_) => self.found.get_or_init(|| run_of(&*self.search)).clone(),
             None => Ok(None),

@@ -9,6 +9,7 @@ use crate::explore::states::{END_OF_FAULTS, Move, SearchState, Worlds, loop_mark
 use crate::model::action::Action;
 use crate::world::repair::repairs;
 use crate::world::{Schedule, World};
+use stdx::Phrase;
 
 /// The most actions by which a run follows the schedule that the search looked ahead with.
 const FOLLOWED_MAX: usize = 500;
@@ -17,16 +18,16 @@ const FOLLOWED_MAX: usize = 500;
 ///
 /// # Errors
 /// The run cannot be repeated: a bug, or a wrong digest of a module.
-pub fn run_of(search: &dyn Search<Worlds>) -> Result<Option<FoundRun>, String> {
+pub fn run_of(search: &dyn Search<Worlds>) -> Result<Option<FoundRun>, Phrase> {
     repeated_run(search).map_err(|error| match search.space().origin().config().module() {
         Some(_) => search.space().evidence().digests.mismatch.unwrap_or_else(|| {
-            "the found run cannot be repeated, so the module's digest omits some state".to_owned()
+            "the found run cannot be repeated, so the module's digest omits some state".into()
         }),
         None => error,
     })
 }
 
-fn repeated_run(search: &dyn Search<Worlds>) -> Result<Option<FoundRun>, String> {
+fn repeated_run(search: &dyn Search<Worlds>) -> Result<Option<FoundRun>, Phrase> {
     const UNREPEATABLE: &str = "a run that cannot be repeated; a bug";
     let (Some((initial, mut steps)), Some(finding)) = (search.run(), search.finding()) else {
         return Ok(None);

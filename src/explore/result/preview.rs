@@ -1,9 +1,9 @@
 //! The result of one action around a moment, with which a person walks the graph of states by hand.
 
 use serde::Serialize;
+use stdx::Phrase;
 
 use crate::model::action::ActionKind;
-use crate::model::text;
 use crate::world::{Refusal, World};
 
 /// The state that an action leads to.
@@ -11,8 +11,7 @@ use crate::world::{Refusal, World};
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct After {
     /// The action, as a line of a scenario.
-    #[serde(serialize_with = "text::one")]
-    pub text: String,
+    pub text: Phrase,
     /// The state, as 16 hexadecimal digits: the cluster's fingerprint, without clocks.
     pub state: String,
     /// True if that is the state in which it happens.

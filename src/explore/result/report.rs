@@ -11,7 +11,7 @@ use crate::explore::states::{Evidence, Verdict, Worlds, violated_goal};
 use crate::model::budget::{Budget, BudgetedEvent};
 use crate::model::caveat::Caveat;
 use crate::model::ids::NodeId;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// What a search has checked.
 #[derive(Clone, Debug, Serialize)]
@@ -22,15 +22,18 @@ pub struct SearchReport {
     /// The properties that were declared or asked for.
     pub properties: Vec<PropertyReport>,
     /// The model that was searched, in sentences.
-    pub assumptions: Vec<String>,
+    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
+    pub assumptions: Vec<Phrase>,
     /// What lay outside it, in sentences.
-    pub not_tried: Vec<String>,
+    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
+    pub not_tried: Vec<Phrase>,
     /// The kinds of event in the budget, each with its number.
     pub budget: Vec<(&'static str, u8)>,
     /// The kinds that it lacks, and that could have happened.
     pub absent_kinds: Vec<&'static str>,
     /// The sentences above that restate those two, for a reader who shows them in another way.
-    pub budget_sentences: Vec<String>,
+    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
+    pub budget_sentences: Vec<Phrase>,
     /// The handlers of source code, by line.
     pub handlers: Vec<HandlerReport>,
     /// The lines of handlers that never ran; none if the search ended early with a finding.
@@ -92,7 +95,7 @@ pub fn search_report(
         code.filter(|_| is_telling).map_or_else(Vec::new, |code| code.program().handler_lines());
     unreached_lines.retain(|line| !evidence.lines.contains(line));
     let (budget, absent_kinds) = (worlds.plan().budget, absent_kinds(origin, worlds.plan()));
-    let mut not_tried: Vec<String> = absent_in_words(&absent_kinds).into_iter().collect();
+    let mut not_tried: Vec<Phrase> = absent_in_words(&absent_kinds).into_iter().collect();
     let mut budget_sentences = not_tried.clone();
     budget_sentences.extend(budget_in_words(budget));
     let caveats = evidence.coverage.caveats(origin.sheet(), origin.config(), Default::default());
@@ -195,7 +198,7 @@ fn properties(
     for (place, function) in program.iter().flat_map(|program| &program.goals).enumerate() {
         let found = evidence.cycles.verdicts.get(place);
         let is_late = finding.is_some() && evidence.outlook.late == Some(function.line);
-        let is_violated = is_late || finding.and_then(violated_goal) == Some(&function.name);
+        let is_violated = is_late || finding.and_then(violated_goal) == Some(function.line);
         let verdict = verdict(is_violated, found == Some(&Verdict::Holds));
         all.push(of_function("eventually_", function, "liveness", verdict));
     }
@@ -211,11 +214,11 @@ fn properties(
     all
 }
 
-fn budget_in_words(budget: Budget) -> Option<String> {
-    (!budget.is_empty()).then(|| worded!("A run has at most: {0}.", budget.in_words()))
+fn budget_in_words(budget: Budget) -> Option<Phrase> {
+    (!budget.is_empty()).then(|| phrase!("A run has at most: {0}.", budget.in_words()))
 }
 
-fn assumptions(worlds: &Worlds) -> Vec<String> {
+fn assumptions(worlds: &Worlds) -> Vec<Phrase> {
     let (origin, budget) = (worlds.origin(), worlds.plan().budget);
     let (config, design) = (origin.config(), origin.config().design());
     let nodes = || (0..config.nodes).map(NodeId);
@@ -223,14 +226,14 @@ fn assumptions(worlds: &Worlds) -> Vec<String> {
     let roles: Vec<String> =
         nodes().filter_map(|it| Some(format!("{it} {}", config.role(it)?))).collect();
     if !roles.is_empty() {
-        all.push(worded!("Roles: {0}.", roles.join(", ")));
+        all.push(phrase!("Roles: {0}.", roles.join(", ")));
     }
     all.extend(budget_in_words(budget));
     let may_crash = budget.of(BudgetedEvent::Crash) > 0;
     let stable: Vec<String> =
         nodes().filter(|it| !config.may_crash(*it)).map(|it| it.to_string()).collect();
     if may_crash && !stable.is_empty() && !worlds.plan().is_narrowed(BudgetedEvent::Crash) {
-        all.push(worded!("These nodes never crash: {0}.", stable.join(", ")));
+        all.push(phrase!("These nodes never crash: {0}.", stable.join(", ")));
     }
     let (has_timers, loses) = (!origin.sheet().timers.is_empty(), config.crash_loses_messages());
     let is_in_order = design.is_some_and(|it| it.has_ordered_timers);
@@ -260,16 +263,16 @@ fn assumptions(worlds: &Worlds) -> Vec<String> {
         (may_crash && loses == Some(false), "Messages wait for a crashed node."),
         (design.is_some_and(|it| it.detects_failures), "The failure detector is perfect."),
     ];
-    all.extend(sentences.into_iter().filter(|(is_so, _)| *is_so).map(|(_, text)| text.to_owned()));
+    all.extend(sentences.into_iter().filter(|(is_so, _)| *is_so).map(|(_, text)| text.into()));
     all.extend(worlds.symmetry_in_words());
     if let Some(copies) = design.and_then(|it| it.max_copies()) {
-        all.push(worded!(
+        all.push(phrase!(
             "A retransmission waits while its message has max_copies={0} in flight, or an answer has more.",
             copies
         ));
     }
     if let Some(name) = design.and_then(|it| it.constraint()) {
-        all.push(worded!(
+        all.push(phrase!(
             "No run goes on from a state in which the constraint {0} is false.",
             name
         ));
@@ -281,7 +284,7 @@ fn assumptions(worlds: &Worlds) -> Vec<String> {
 }
 
 /// The assumptions about a run after the end of faults.
-fn fairness(program: &Program, design: &Design) -> Vec<String> {
+fn fairness(program: &Program, design: &Design) -> Vec<Phrase> {
     let actions = |fairness| {
         let all = program.commands.iter().enumerate().skip(program.commands.len() - design.actions);
         let names: Vec<&str> =
@@ -297,11 +300,11 @@ fn fairness(program: &Program, design: &Design) -> Vec<String> {
     let sentences = [
         Some("Fairness: after the faults end, each message arrives and each timer fires.".into()),
         actions(Fairness::Weak)
-            .map(|it| worded!("Weakly fair actions, taken if they stay possible: {0}.", it)),
+            .map(|it| phrase!("Weakly fair actions, taken if they stay possible: {0}.", it)),
         actions(Fairness::Strong).map(|it| {
-            worded!("Strongly fair actions, taken if they are possible again and again: {0}.", it)
+            phrase!("Strongly fair actions, taken if they are possible again and again: {0}.", it)
         }),
-        actions(Fairness::None).map(|it| worded!("Actions that need not happen: {0}.", it)),
+        actions(Fairness::None).map(|it| phrase!("Actions that need not happen: {0}.", it)),
         design.has_choices.then(|| choices.into()),
         (design.has_choices && design.actions > 0).then(|| {
             "An outcome with which an action has no effect is no step, and cannot repeat for ever.".into()

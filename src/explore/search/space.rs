@@ -5,6 +5,7 @@
 //! at the level of a specification ([`crate::explore::spec`]), whose numbers of states are published.
 
 use std::fmt;
+use stdx::Phrase;
 
 /// Something to search through.
 pub trait Space {
@@ -49,7 +50,9 @@ pub enum Finding {
         /// Its stable name.
         property: String,
         /// Why it is false, in words.
-        why: String,
+        why: Phrase,
+        /// The line of the `eventually_` function that a dead end or a cycle violates.
+        goal: Option<u32>,
     },
     /// The goal is reached.
     Goal,

@@ -54,7 +54,7 @@ impl Space for ModelSpace {
 
     fn finding(&self, state: &Packed) -> Option<Finding> {
         let (property, why) = self.0.violated(*state)?;
-        Some(Finding::Violation { property: property.to_owned(), why })
+        Some(Finding::Violation { property: property.to_owned(), why: why.into(), goal: None })
     }
 }
 

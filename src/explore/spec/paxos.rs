@@ -6,6 +6,7 @@
 //! ballots 185,369.
 
 use super::{Bits, Layout, Model, Packed};
+use stdx::Phrase;
 
 /// The specification for a number of acceptors, ballots and values. A ballot is kept as one more than
 /// its number and a vote as one more than its place, so that zero stands for none.
@@ -37,10 +38,10 @@ impl PaxosModel {
     ///
     /// # Errors
     /// Numbers whose states do not fit.
-    pub fn new(acceptors: u32, ballots: u32, values: u32) -> Result<Self, String> {
+    pub fn new(acceptors: u32, ballots: u32, values: u32) -> Result<Self, Phrase> {
         let small = 1..=16;
         if ![acceptors, ballots, values].iter().all(|number| small.contains(number)) {
-            return Err("1 to 16 acceptors, ballots and values".to_owned());
+            return Err("1 to 16 acceptors, ballots and values".into());
         }
         let mut layout = Layout::default();
         let vote_width = width_of(ballots * values);
@@ -63,7 +64,8 @@ impl PaxosModel {
                 "fewer acceptors, ballots or values: a state takes {} bits of {}",
                 layout.used,
                 Packed::BITS
-            ));
+            )
+            .into());
         }
         Ok(model)
     }

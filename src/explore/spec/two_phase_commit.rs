@@ -7,6 +7,7 @@
 //! 1,745,408 states.
 
 use super::{Bits, Layout, Model, Packed};
+use stdx::Phrase;
 
 const WORKING: u32 = 0;
 const PREPARED: u32 = 1;
@@ -37,9 +38,9 @@ impl TwoPhaseCommitModel {
     ///
     /// # Errors
     /// A number that does not fit.
-    pub fn new(managers: u32) -> Result<Self, String> {
+    pub fn new(managers: u32) -> Result<Self, Phrase> {
         if !(1..=MANAGERS_MAX).contains(&managers) {
-            return Err(format!("1 to {MANAGERS_MAX} resource managers, found {managers}"));
+            return Err(format!("1 to {MANAGERS_MAX} resource managers, found {managers}").into());
         }
         let mut layout = Layout::default();
         Ok(TwoPhaseCommitModel {

@@ -10,7 +10,7 @@ use super::follow_up::Extent;
 use super::worlds::{SearchState, Worlds};
 use crate::explore::request::{CONVERGED, LIVENESS};
 use crate::explore::search::{Finding, Visit};
-use stdx::worded;
+use stdx::phrase;
 
 impl Worlds {
     /// The liveness violation, if a fair run can stutter here for ever with an `eventually_` function false.
@@ -83,26 +83,26 @@ impl Worlds {
         let reason = world.reason_against(goal).unwrap_or_default();
         let why = match (is_dead_end, is_stability(goal)) {
             (true, _) if self.has_successor(state, Scope::All) => {
-                worded!("Nothing more has to happen, and {0} is false: {1}", name, reason)
+                phrase!("Nothing more has to happen, and {0} is false: {1}", name, reason)
             }
             (true, _) => {
-                worded!("Nothing can happen any more, and {0} is false: {1}", name, reason)
+                phrase!("Nothing can happen any more, and {0} is false: {1}", name, reason)
             }
             (false, false) => {
-                worded!(
+                phrase!(
                     "The loop can repeat for ever, and {0} is never true in it: {1}",
                     name,
                     reason
                 )
             }
-            (false, true) => worded!(
+            (false, true) => phrase!(
                 "The loop can repeat for ever, and {0} is false at each start of it: {1}",
                 name,
                 reason
             ),
         };
         let property = if self.plan().properties.converged { CONVERGED } else { LIVENESS };
-        Finding::Violation { property: property.to_owned(), why }
+        Finding::Violation { property: property.to_owned(), why, goal: Some(goal.line) }
     }
 }
 
@@ -111,10 +111,8 @@ pub(in crate::explore) fn is_stability(goal: &Handler) -> bool {
     goal.name.starts_with("always_")
 }
 
-/// Parses the name of the violated `eventually_` function out of a liveness violation's text. [`Finding`] is
-/// public API, so it cannot gain a field for the name.
-pub(in crate::explore) fn violated_goal(finding: &Finding) -> Option<&str> {
-    let Finding::Violation { property, why } = finding else { return None };
-    let name = why.split_once(", and eventually_")?.1.split(' ').next();
-    name.filter(|_| [CONVERGED, LIVENESS].contains(&property.as_str()))
+/// The line of the `eventually_` function that a dead end or a cycle violates.
+pub(in crate::explore) fn violated_goal(finding: &Finding) -> Option<u32> {
+    let Finding::Violation { goal, .. } = finding else { return None };
+    *goal
 }

@@ -20,6 +20,7 @@ use crate::model::budget::BudgetedEvent;
 use crate::model::cutoff::Cutoffs;
 use crate::model::ids::{ClientId, Endpoint, NodeId, NodeSet};
 use crate::world::{SplitWorld, Status, World};
+use stdx::Phrase;
 
 /// The moves that a world enables, other than deliveries, before the remaining budget is considered.
 pub(super) struct EnabledMoves {
@@ -33,7 +34,7 @@ pub(super) struct EnabledMoves {
     /// The messages that Byzantine nodes can forge. Sending one costs no budget.
     pub lies: Box<[Lie]>,
     /// The error of the user-defined `lies()` function, which lists forgeable messages, if it failed.
-    pub failure: Option<String>,
+    pub failure: Option<Phrase>,
     /// The clients that may call an operation.
     pub callers: Box<[ClientId]>,
     /// The number of clients left out of `callers` because an earlier, interchangeable one stands for them.

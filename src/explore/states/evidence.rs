@@ -1,6 +1,7 @@
 //! The coverage and the verdicts of a search. The workers of a parallel search merge their evidence.
 
 use serde::{Deserialize, Serialize};
+use stdx::Phrase;
 
 use crate::explore::request::liveness::Outlook;
 use crate::model::budget::BudgetedEvent;
@@ -28,7 +29,7 @@ pub struct Evidence {
     /// results wrong.
     pub(in crate::explore) has_telling_history: bool,
     /// The hash of each checked client history in ascending order, with the reason if it stayed undecided.
-    pub(in crate::explore) histories: Vec<(u64, Option<String>)>,
+    pub(in crate::explore) histories: Vec<(u64, Option<Phrase>)>,
     /// The number of transitions of each user-defined handler, indexed as in [`Record::handler`].
     pub(in crate::explore) handlers: Vec<u64>,
     /// The lines of the user-defined protocol that ran, in ascending order.
@@ -36,7 +37,7 @@ pub struct Evidence {
     /// The source lines of the reachability properties (`sometimes_` functions) that were true in some state.
     pub(in crate::explore) reached: Vec<u32>,
     /// For each property whose function raised an error: its source line and the first error.
-    pub(in crate::explore) failures: Vec<(u32, String)>,
+    pub(in crate::explore) failures: Vec<(u32, Phrase)>,
     /// The source lines of the liveness properties (`eventually_` functions) that were true in some state.
     pub(in crate::explore) true_goals: Vec<u32>,
     /// For each run of a fair action that made no fair choice: the source line of its last `choose`, and
@@ -173,7 +174,7 @@ impl Evidence {
         }
     }
 
-    pub(super) fn add_failure(&mut self, line: u32, why: String) {
+    pub(super) fn add_failure(&mut self, line: u32, why: Phrase) {
         if self.failures.iter().all(|(known, _)| *known != line) {
             self.failures.push((line, why));
         }
@@ -218,7 +219,7 @@ impl Evidence {
     }
 
     /// For each client history whose consistency check stayed undecided, the reason.
-    pub fn undecided(&self) -> impl Iterator<Item = &str> {
-        self.histories.iter().filter_map(|(_, why)| why.as_deref())
+    pub fn undecided(&self) -> impl Iterator<Item = &Phrase> {
+        self.histories.iter().filter_map(|(_, why)| why.as_ref())
     }
 }

@@ -12,9 +12,10 @@ use crate::model::action::ActionKind;
 use crate::model::ids::NodeId;
 use crate::model::operation::Text;
 use crate::world::{Envelope, Status, World};
+use stdx::{Phrase, Say};
 
 /// Each Byzantine node with the messages that it can forge (none unless it is up), or the error of `lies()`.
-pub(super) type Claims = Result<Vec<(NodeId, Vec<Text>)>, String>;
+pub(super) type Claims = Result<Vec<(NodeId, Vec<Text>)>, Phrase>;
 
 /// The move that sends a forged message, and that message.
 pub(super) struct Lie {
@@ -26,7 +27,7 @@ pub(super) fn claims(world: &World) -> Claims {
     let nodes = (0..world.config().nodes).map(NodeId);
     let liars = nodes.filter(|node| world.is_liar(*node));
     let of = |liar| match world.status(liar) {
-        Status::Up => world.lies(liar).map_err(|refusal| refusal.to_string()),
+        Status::Up => world.lies(liar).map_err(|refusal| refusal.said()),
         Status::Paused | Status::Down => Ok(Vec::new()),
     };
     liars.map(|liar| Ok((liar, of(liar)?))).collect()

@@ -23,7 +23,7 @@ use crate::protocols::written::symmetry;
 use crate::world::{Component, SplitWorld, World};
 use stdx::fingerprint_table::FingerprintTable;
 use stdx::stable_hash::{hash_of, scramble};
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// The most permutations tried among nodes that look alike: all 720 of six nodes. Beyond that, symmetric
 /// states may get different fingerprints, which adds states but hides none.
@@ -68,7 +68,7 @@ impl Orbits {
         origin: &World,
         plan: &Plan,
         history_since: Option<u64>,
-    ) -> Option<Result<Self, String>> {
+    ) -> Option<Result<Self, Phrase>> {
         let config = origin.config();
         let code = config
             .code()
@@ -89,7 +89,7 @@ impl Orbits {
             ),
         ];
         if let Some((_, why)) = obstacles.iter().find(|it| it.0) {
-            return Some(Err((*why).to_owned()));
+            return Some(Err((*why).into()));
         }
         let marking =
             |node| Renaming::new((0..config.nodes).map(|it| NodeId((it != node).into())).collect());
@@ -97,7 +97,7 @@ impl Orbits {
         let is_ordered = origin.keeps_order();
         Some(match symmetry::renamer(code.program(), config.nodes, &config.settings, is_ordered) {
             Ok(renamer) => Ok(Orbits { renamer, markings, history_since, cache: Mutex::default() }),
-            Err(line) => Err(worded!("with these options, line {0} tells nodes apart", line)),
+            Err(line) => Err(phrase!("with these options, line {0} tells nodes apart", line)),
         })
     }
 
@@ -206,12 +206,12 @@ fn next_permutation(nodes: &mut [NodeId]) -> bool {
 impl Worlds {
     /// The report's sentence on whether the declared symmetry is used; `None` if the reduction was not
     /// requested.
-    pub(in crate::explore) fn symmetry_in_words(&self) -> Option<String> {
+    pub(in crate::explore) fn symmetry_in_words(&self) -> Option<Phrase> {
         Some(match self.orbits.as_ref()? {
             Ok(_) => "The nodes are symmetric: for safety, states that differ \
                     only in their names count once."
                 .into(),
-            Err(why) => worded!("Symmetry is not used: {0}.", why),
+            Err(why) => phrase!("Symmetry is not used: {0}.", why),
         })
     }
 }

@@ -17,6 +17,7 @@ use std::sync::atomic::{AtomicBool, AtomicU16, AtomicU32, AtomicU64, Ordering::R
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 
 use language::Handler;
+use stdx::Phrase;
 
 use super::abstraction::Abstraction;
 use super::base_state::{BaseState, BaseStates, locked};
@@ -143,7 +144,7 @@ pub struct Worlds {
     pub(super) later_finding: OnceLock<Box<Worlds>>,
     pub(super) bases: BaseStates,
     /// The node symmetry reduction, if the model declares symmetry, or the reason why it cannot be used.
-    pub(super) orbits: Option<Result<Orbits, String>>,
+    pub(super) orbits: Option<Result<Orbits, Phrase>>,
     judged: Judged,
     /// True if checking a state needs a complete [`World`], including its messages.
     needs_worlds: bool,
@@ -416,7 +417,7 @@ impl Worlds {
     }
 
     /// The numbers of checked and of undecided client histories, and the reason why one is undecided.
-    pub fn judged(&self) -> (u64, u64, Option<String>) {
+    pub fn judged(&self) -> (u64, u64, Option<Phrase>) {
         self.judged.counts()
     }
 
@@ -479,7 +480,7 @@ impl Worlds {
         let violation = violation.filter(|_| self.plan.properties.invariants)?;
         let invariant = &self.origin.sheet().invariants[usize::from(violation.invariant)];
         let property = invariant.id.to_owned();
-        Some(Finding::Violation { property, why: violation.why.clone() })
+        Some(Finding::Violation { property, why: violation.why.clone(), goal: None })
     }
 
     /// A hash of the order of the messages on ordered links.
@@ -579,6 +580,7 @@ impl Worlds {
             return Some(Finding::Violation {
                 property: "no-failure".to_owned(),
                 why: why.clone(),
+                goal: None,
             });
         }
         self.note_reached(state);

@@ -26,7 +26,7 @@ pub(super) fn claims(mut attributes: Vec<(String, String)>) -> Vec<Claim> {
     attributes.retain(|attribute| embed::mistakes(std::slice::from_ref(attribute)).is_empty());
     let missing =
         "the element shows nothing; expected `scenario`, `protocol`, `consistency` or `compare`";
-    claims.extend(run(&attributes).or(needs_run.then(|| Claim::Mistake(missing.to_owned()))));
+    claims.extend(run(&attributes).or(needs_run.then(|| Claim::Mistake(missing.into()))));
     claims
 }
 

@@ -19,6 +19,7 @@ mod tests;
 use std::ops::Range;
 
 use files::Kind;
+use stdx::Phrase;
 
 /// A claim and its position.
 #[non_exhaustive]
@@ -56,7 +57,7 @@ pub enum Claim {
     /// An address for `input::check_address`.
     Address(String),
     /// The message about an invalid attribute.
-    Mistake(String),
+    Mistake(Phrase),
 }
 
 /// A part of a document that may hold a run, and that cannot be checked.

@@ -39,7 +39,7 @@ pub(super) fn survey(document: &str) -> Survey {
     let mistake = |why: &dyn ToString| {
         let why = why.to_string();
         let why = why.split(" at line ").next().unwrap_or_default();
-        Claim::Mistake(format!("expected a Jupyter notebook: {why}"))
+        Claim::Mistake(format!("expected a Jupyter notebook: {why}").into())
     };
     let cells = match serde_json::from_str::<Notebook<'_>>(document) {
         Ok(notebook) => notebook.cells,

@@ -1,8 +1,7 @@
 //! The smallest piece of a lane or of the figure of versions, and the states that all parts share.
 
 use serde::Serialize;
-
-use crate::model::text;
+use stdx::Phrase;
 
 /// An entry, row, step or member.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -13,11 +12,9 @@ pub(crate) struct Cell {
     /// Its last index.
     pub to: u64,
     /// Its text.
-    #[serde(serialize_with = "text::one")]
-    pub text: String,
+    pub text: Phrase,
     /// A remark beside or below the text. An entry without one shows its period.
-    #[serde(serialize_with = "text::one")]
-    pub note: String,
+    pub note: Phrase,
     /// The period whose colour it has; zero for none.
     pub colour: u64,
     /// Its state.
@@ -50,13 +47,13 @@ pub(crate) enum CellState {
 
 impl Cell {
     /// A cell without an index or a note.
-    pub fn new(text: String, colour: u64, state: CellState) -> Self {
+    pub fn new(text: Phrase, colour: u64, state: CellState) -> Self {
         Cell { text, colour, state, ..Cell::default() }
     }
 
     /// The entry at an index.
     #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
-    pub fn entry(index: u64, text: String, colour: u64, state: CellState) -> Self {
+    pub fn entry(index: u64, text: Phrase, colour: u64, state: CellState) -> Self {
         Cell { at: index, to: index, ..Cell::new(text, colour, state) }
     }
 }

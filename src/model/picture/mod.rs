@@ -23,11 +23,12 @@ mod parts;
 pub(crate) mod shorter;
 
 use super::ids::{Endpoint, NodeId};
-use crate::model::text::{self, Excerpt};
+use crate::model::text;
 pub(crate) use cell::*;
 pub(crate) use node::*;
 pub(crate) use panels::*;
 pub(crate) use parts::*;
+use stdx::{Phrase, Say};
 
 /// The most nodes that get tiles. The figure of a larger cluster is its summary alone.
 pub(crate) const TILED_NODES_MAX: u16 = 9;
@@ -65,11 +66,11 @@ picture_types! {
         pub(crate) arrangement: Arrangement,
         /// The names of the tiers, from the top; a name may be empty.
         #[serde(serialize_with = "text::names")]
-        pub(crate) tiers: Vec<String>,
+        pub(crate) tiers: Vec<Phrase>,
         /// By node, the name of its fixed role, which the page shows in place of the id. A node without
         /// an entry, or with an empty one, keeps its id.
         #[serde(serialize_with = "text::names")]
-        pub(crate) names: Vec<String>,
+        pub(crate) names: Vec<Phrase>,
         /// One tile for each node in order, then the tiles of nodes that stand in a second tier.
         pub(crate) tiles: Vec<Tile>,
         /// The parts that belong to no single tile.
@@ -107,8 +108,7 @@ picture_types! {
         /// The cut links from and to clients.
         pub(crate) client_cuts: Vec<Link>,
         /// The present state in a sentence.
-        #[serde(serialize_with = "text::one")]
-        pub(crate) summary: String,
+        pub(crate) summary: Phrase,
         /// True if the run has actions, choices, output or a loop, whose controls need a row below the stage.
         pub(crate) is_design: bool,
         /// True if the source has declarations, by which it can be checked without options.
@@ -121,7 +121,7 @@ picture_types! {
     pub(crate) struct Label {
         /// The longest text comes first. Empty for no label.
         #[serde(serialize_with = "text::forms")]
-        pub texts: Vec<String>,
+        pub texts: Vec<Phrase>,
         pub priority: Priority,
     }
 
@@ -142,11 +142,11 @@ picture_types! {
         pub tier: u16,
         /// The protocol's text below the name; `None` for the node's activity.
         #[serde(skip)]
-        pub activity: Option<String>,
+        pub activity: Option<Phrase>,
         /// The alternatives for the text below the name, the preferred one first. A protocol gives only
         /// shorter forms of its activity.
         #[serde(serialize_with = "text::names")]
-        pub status: Vec<String>,
+        pub status: Vec<Phrase>,
         pub chip: Chip,
         /// The colour of the node's lane, and the key to the colours of its entries or arcs.
         pub colour: u64,
@@ -176,8 +176,7 @@ picture_types! {
         None,
         Period { period: u64 },
         Text {
-            #[serde(serialize_with = "text::each")]
-            texts: Vec<String>,
+            texts: Vec<Phrase>,
             colour: u64,
         },
     }
@@ -199,9 +198,8 @@ picture_types! {
         /// Replaces the default label.
         pub label: Option<Label>,
         /// The default label, if it has shorter forms.
-        pub text: String,
-        #[cfg_attr(test, ts(as = "Vec<String>"))]
-        pub shorter: Vec<Excerpt>,
+        pub text: Phrase,
+        pub shorter: Vec<Phrase>,
         pub is_muted: bool,
         /// Between two rows: the index of the one entry that the message is about, which both logs have.
         pub entry: Option<u64>,
@@ -238,8 +236,7 @@ picture_types! {
         /// Alternatives for the latest operation; empty for the default text.
         pub request: Vec<String>,
         /// That the client is blocked, or the fault of its last answer.
-        #[serde(serialize_with = "text::one")]
-        pub warning: String,
+        pub warning: Phrase,
         /// True if the client is beside the point at this step.
         pub is_bystander: bool,
         /// An answer of several values in two lines; empty for other answers.
@@ -268,7 +265,7 @@ pub(crate) struct LinkLabel {
     pub from: NodeId,
     pub to: NodeId,
     pub kind: u8,
-    pub text: String,
+    pub text: Phrase,
     pub is_muted: bool,
 }
 
@@ -314,14 +311,14 @@ fn grown_to<T: Default>(list: &mut Vec<T>, index: usize) -> &mut T {
 
 impl Label {
     /// A label of normal priority. Empty texts are left out.
-    pub fn new(mut texts: Vec<String>) -> Self {
+    pub fn new(mut texts: Vec<Phrase>) -> Self {
         texts.retain(|text| !text.is_empty());
         Label { texts, priority: Priority::Normal }
     }
 
     /// The longest text.
     pub fn text(&self) -> &str {
-        self.texts.first().map_or("", |text| text)
+        self.texts.first().map_or("", Phrase::as_str)
     }
 }
 
@@ -332,7 +329,7 @@ impl Tile {
     }
 
     /// Gives the tile a chip, and the chip's colour.
-    pub fn set_chip(&mut self, text: String, colour: u64) {
+    pub fn set_chip(&mut self, text: Phrase, colour: u64) {
         (self.chip, self.colour) = (Chip::Text { texts: vec![text], colour }, colour);
     }
 
@@ -356,8 +353,8 @@ impl Tile {
 }
 
 impl Trace {
-    pub fn new(from: Endpoint, to: Endpoint, text: &str, kind: TraceKind) -> Self {
-        let mut label = Label::new(vec![text.to_owned()]);
+    pub fn new(from: Endpoint, to: Endpoint, text: impl Say, kind: TraceKind) -> Self {
+        let mut label = Label::new(vec![text.said()]);
         if matches!(kind, TraceKind::Delivered | TraceKind::Counted) {
             label.priority = Priority::Optional;
         }

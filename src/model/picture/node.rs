@@ -1,7 +1,7 @@
 //! The picture of one node, made from that node's state alone. A figure arranges node pictures as tiles and
 //! adds an observer's knowledge.
 
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 use super::{CellState, Entry, Log, Part, Row, Tally, shorter};
 use crate::model::ids::NodeId;
@@ -14,10 +14,10 @@ const DEFAULT_ENTRIES_MAX: usize = 14;
 #[derive(Default)]
 pub struct NodePicture {
     /// The text below the node's name on its tile, such as `participant`.
-    pub(crate) status: String,
+    pub(crate) status: Phrase,
     /// A summary that needs no tile, such as `voted yes on T1`, for large clusters and for Why. Empty for a
     /// crashed node.
-    pub(crate) activity: String,
+    pub(crate) activity: Phrase,
     pub(crate) tally: Tally,
     /// The end of the log.
     pub(crate) entries: Vec<Entry>,
@@ -35,7 +35,7 @@ pub(crate) struct StoredValue {
     pub key: String,
     pub text: String,
     /// A remark such as the version.
-    pub note: String,
+    pub note: Phrase,
     pub colour: u64,
     /// True if the node knows that the value is agreed.
     pub is_committed: bool,
@@ -47,8 +47,8 @@ pub(crate) struct StoredValue {
 
 impl NodePicture {
     #[inline(never)]
-    pub(crate) fn new(status: &str, activity: &str) -> Self {
-        let (status, activity) = (status.to_owned(), activity.to_owned());
+    pub(crate) fn new(status: impl Say, activity: impl Say) -> Self {
+        let (status, activity) = (status.said(), activity.said());
         NodePicture { status, activity, ..NodePicture::default() }
     }
 
@@ -112,7 +112,7 @@ impl NodePicture {
     }
 }
 
-fn plain_entry(index: u64, text: String, colour: u64) -> Entry {
+fn plain_entry(index: u64, text: Phrase, colour: u64) -> Entry {
     let mut entry = Entry::new(index, text, colour, CellState::Settled);
     shorter::parse_entry(&mut entry);
     entry
@@ -126,17 +126,23 @@ impl StoredValue {
     }
 
     /// The value with its key, as in `x=5`.
-    pub fn brief(&self) -> String {
+    pub fn brief(&self) -> Phrase {
         let home = self.hint_for.map(|home| format!("→{home}")).unwrap_or_default();
         match &*self.key {
-            "" => self.text.clone(),
-            key => worded!("{0}={1}{2}", key, self.text, home),
+            "" => self.text.clone().into(),
+            key => phrase!("{0}={1}{2}", key, self.text, home),
         }
     }
 
     /// The value as a row of a table.
     pub fn row(&self, state: CellState) -> Row {
         let text = format!("{} = {}", self.key, self.text);
-        Row { text, note: self.note.clone(), colour: self.colour, state, ..Row::default() }
+        Row {
+            text: text.into(),
+            note: self.note.clone(),
+            colour: self.colour,
+            state,
+            ..Row::default()
+        }
     }
 }

@@ -9,10 +9,8 @@ picture_types! {
     /// One timer of each node, side by side.
     pub(crate) struct Race {
         pub id: String,
-        #[serde(serialize_with = "text::one")]
-        pub name: String,
-        #[serde(serialize_with = "text::one")]
-        pub note: String,
+        pub name: Phrase,
+        pub note: Phrase,
         /// The time at which the timers are shown; none for the present.
         pub frozen_ms: Option<u64>,
         pub timers: Vec<Timer>,
@@ -23,10 +21,8 @@ picture_types! {
     pub(crate) struct Timer {
         pub armed_ms: u64,
         pub due_ms: u64,
-        #[serde(serialize_with = "text::one")]
-        pub text: String,
-        #[serde(serialize_with = "text::one")]
-        pub note: String,
+        pub text: Phrase,
+        pub note: Phrase,
         pub is_winner: bool,
     }
 
@@ -34,18 +30,15 @@ picture_types! {
     pub(crate) struct TimerMark {
         pub node: u16,
         pub ms: u64,
-        #[serde(serialize_with = "text::one")]
-        pub text: String,
+        pub text: Phrase,
     }
 
     /// The spread of a value from node to node.
     pub(crate) struct Tree {
         pub id: String,
-        #[serde(serialize_with = "text::one")]
-        pub root_label: String,
+        pub root_label: Phrase,
         /// The heading of each level.
-        #[serde(serialize_with = "text::each")]
-        pub levels: Vec<String>,
+        pub levels: Vec<Phrase>,
         pub edges: Vec<Edge>,
     }
 
@@ -61,10 +54,8 @@ picture_types! {
     pub(crate) struct Ring {
         pub id: String,
         /// Counts the keys that move; empty if no tick has changed its owner.
-        #[serde(serialize_with = "text::one")]
-        pub title: String,
-        #[serde(serialize_with = "text::one")]
-        pub note: String,
+        pub title: Phrase,
+        pub note: Phrase,
         pub ticks: Vec<Tick>,
         pub members: Vec<RingMember>,
         pub keys: Vec<Key>,
@@ -78,8 +69,7 @@ picture_types! {
     }
 
     pub(crate) struct FormerOwner {
-        #[serde(serialize_with = "text::one")]
-        pub text: String,
+        pub text: Phrase,
         pub colour: u64,
     }
 
@@ -91,7 +81,7 @@ picture_types! {
 
     /// A key lies just before its tick.
     pub(crate) struct Key {
-        pub text: String,
+        pub text: Phrase,
         pub tick: u64,
         pub colour: u64,
         pub is_moved: bool,
@@ -110,11 +100,7 @@ picture_types! {
         /// The hops between which the token has skipped nodes.
         pub gaps: Vec<Link>,
         pub is_stopped: bool,
-        #[serde(serialize_with = "text::phrase")]
-        #[cfg_attr(test, ts(as = "String"))]
         pub text: Phrase,
-        #[serde(serialize_with = "text::phrase")]
-        #[cfg_attr(test, ts(as = "String"))]
         pub note: Phrase,
         pub colour: u64,
     }
@@ -138,9 +124,8 @@ picture_types! {
     /// Both `texts` and `notes` are alternatives, the longest first.
     pub(crate) struct MatrixCell {
         #[serde(serialize_with = "text::forms")]
-        pub texts: Vec<String>,
-        #[serde(serialize_with = "text::each")]
-        pub notes: Vec<String>,
+        pub texts: Vec<Phrase>,
+        pub notes: Vec<Phrase>,
         pub colour: u64,
         pub state: CellState,
     }

@@ -3,7 +3,8 @@
 use super::{CellState, Label, Matrix, NodeRing, Race, Ring, Tree};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::Operation;
-use crate::model::text::{self, Excerpt};
+use crate::model::text;
+use stdx::{Phrase, Say};
 
 macro_rules! parts {
     ($($kind:ident),*) => {
@@ -60,10 +61,8 @@ picture_types! {
         pub id: String,
         /// Such as `v1`, or empty. The version stands before the text.
         pub version: String,
-        #[serde(serialize_with = "text::one")]
-        pub text: String,
-        #[serde(serialize_with = "text::one")]
-        pub note: String,
+        pub text: Phrase,
+        pub note: Phrase,
         /// The number of a step on the track, which stands before the note.
         pub step: Option<u16>,
         /// The longest alternative comes first.
@@ -75,10 +74,8 @@ picture_types! {
     }
 
     pub(crate) struct ShortRow {
-        #[cfg_attr(test, ts(as = "String"))]
-        pub text: Excerpt,
-        #[cfg_attr(test, ts(as = "String"))]
-        pub note: Excerpt,
+        pub text: Phrase,
+        pub note: Phrase,
     }
 
     #[derive(Copy)]
@@ -92,10 +89,8 @@ picture_types! {
     pub(crate) struct Log {
         pub id: String,
         /// The protocol's word for an index; empty for no headings.
-        #[serde(serialize_with = "text::one")]
-        pub name: String,
-        #[serde(serialize_with = "text::one")]
-        pub summary: String,
+        pub name: Phrase,
+        pub summary: Phrase,
         /// A heading shows the index minus this offset.
         pub offset: u64,
         /// True if the colours of entries are periods, which an entry without a note names.
@@ -109,18 +104,14 @@ picture_types! {
         pub id: String,
         pub first: u64,
         pub last: u64,
-        #[serde(serialize_with = "text::one")]
-        pub text: String,
+        pub text: Phrase,
         /// Shorter texts, which keep the entry's value.
-        #[cfg_attr(test, ts(as = "Vec<String>"))]
-        pub shorter: Vec<Excerpt>,
+        pub shorter: Vec<Phrase>,
         /// The value of an entry that a source gives as a plain number, such as a count.
         pub number: Option<u16>,
-        #[serde(serialize_with = "text::one")]
-        pub note: String,
+        pub note: Phrase,
         /// The parts of the note.
-        #[cfg_attr(test, ts(as = "Vec<String>"))]
-        pub note_lines: Vec<Excerpt>,
+        pub note_lines: Vec<Phrase>,
         /// True for a fold that cannot be opened, such as a snapshot.
         pub is_sealed: bool,
         /// True for an entry without a value, of which only the period matters.
@@ -134,7 +125,7 @@ picture_types! {
         pub id: String,
         /// Empty for a tally that is only counted in the header of its card.
         #[serde(serialize_with = "text::name")]
-        pub name: String,
+        pub name: Phrase,
         /// Zero while nothing is counted.
         pub slots: u32,
         pub count: u32,
@@ -161,9 +152,8 @@ picture_types! {
     pub(crate) struct Step {
         pub number: Option<u16>,
         #[serde(serialize_with = "text::name")]
-        pub text: String,
-        #[serde(serialize_with = "text::one")]
-        pub note: String,
+        pub text: Phrase,
+        pub note: Phrase,
         pub state: StepState,
     }
 
@@ -183,10 +173,8 @@ picture_types! {
     pub(crate) struct Group {
         pub id: String,
         /// Between rows the name may be empty, for a band without a label.
-        #[serde(serialize_with = "text::one")]
-        pub name: String,
-        #[serde(serialize_with = "text::one")]
-        pub note: String,
+        pub name: Phrase,
+        pub note: Phrase,
         /// The indexes of the tiles of `nodes`.
         pub members: Vec<u16>,
         pub nodes: Vec<u16>,
@@ -204,16 +192,14 @@ picture_types! {
     }
 
     pub(crate) struct Overlap {
-        #[serde(serialize_with = "text::one")]
-        pub title: String,
+        pub title: Phrase,
         pub text: String,
     }
 
     /// The headings of log columns that are each decided by themselves, from index 1.
     pub(crate) struct Headings {
         pub id: String,
-        #[serde(serialize_with = "text::one")]
-        pub name: String,
+        pub name: Phrase,
         pub columns: Vec<Label>,
         /// For each column, true if a value is chosen, even if no node knows that yet.
         pub chosen: Vec<bool>,
@@ -222,8 +208,7 @@ picture_types! {
     /// Arrows between the indexes of one node's log.
     pub(crate) struct Arcs {
         pub id: String,
-        #[serde(serialize_with = "text::one")]
-        pub name: String,
+        pub name: Phrase,
         pub node: u16,
         pub links: Vec<Link>,
     }
@@ -236,16 +221,13 @@ picture_types! {
     /// A line across all rows, after an index.
     pub(crate) struct Mark {
         pub id: String,
-        #[serde(serialize_with = "text::one")]
-        pub name: String,
+        pub name: Phrase,
         pub index: u64,
         pub state: MarkState,
         /// Explains the entries before the line.
-        #[serde(serialize_with = "text::one")]
-        pub legend_before: String,
+        pub legend_before: Phrase,
         /// Alternatives that explain the dashed entries, the longest first.
-        #[serde(serialize_with = "text::each")]
-        pub legend_after: Vec<String>,
+        pub legend_after: Vec<Phrase>,
     }
 
     #[derive(Copy)]
@@ -265,21 +247,19 @@ picture_types! {
     /// A node in a line. The ends of the line have texts.
     pub(crate) struct Member {
         pub node: u16,
-        #[serde(serialize_with = "text::one")]
-        pub text: String,
-        #[serde(serialize_with = "text::one")]
-        pub note: String,
+        pub text: Phrase,
+        pub note: Phrase,
     }
 }
 
 impl Log {
     pub fn new(name: &str, entries: Vec<Entry>) -> Self {
-        Log { name: name.to_owned(), entries, shows_periods: true, ..Log::default() }
+        Log { name: name.into(), entries, shows_periods: true, ..Log::default() }
     }
 }
 
 impl Entry {
-    pub fn new(index: u64, text: String, colour: u64, state: CellState) -> Self {
+    pub fn new(index: u64, text: Phrase, colour: u64, state: CellState) -> Self {
         Entry { first: index, last: index, text, colour, state, ..Entry::default() }
     }
 
@@ -288,29 +268,29 @@ impl Entry {
     }
 
     pub fn no_op(index: u64, colour: u64, state: CellState) -> Self {
-        let entry = Entry::new(index, "no-op".to_owned(), colour, state).with_value(Some("–"));
+        let entry = Entry::new(index, "no-op".into(), colour, state).with_value(Some("–"));
         Entry { is_no_op: true, ..entry }
     }
 
     /// With the value that a narrow cell shows in place of the text.
     pub fn with_value(mut self, value: Option<&str>) -> Self {
         if let Some(value) = value {
-            self.shorter = vec![Excerpt::new(value, &self.text)];
+            self.shorter = vec![self.text.excerpt(value)];
         }
         self
     }
 
     /// The fold of all entries up to an index, which are not known one by one.
     pub fn sealed(last: u64, text: &str) -> Self {
-        Entry { first: 1, last, text: text.to_owned(), is_sealed: last > 1, ..Entry::default() }
+        Entry { first: 1, last, text: text.into(), is_sealed: last > 1, ..Entry::default() }
     }
 }
 
 impl Tally {
     #[inline(never)]
-    pub fn new(name: &str, slots: u32, voters: NodeSet) -> Self {
+    pub fn new(name: impl Say, slots: u32, voters: NodeSet) -> Self {
         let (count, voters) = (voters.len(), numbers(voters));
-        Tally { name: name.to_owned(), slots, count, needed: slots, voters, ..Tally::default() }
+        Tally { name: name.said(), slots, count, needed: slots, voters, ..Tally::default() }
     }
 
     /// Counts a voter, at most once.
@@ -325,15 +305,15 @@ impl Tally {
 
 impl Group {
     #[inline(never)]
-    pub fn new(name: &str, nodes: NodeSet) -> Self {
-        Group { name: name.to_owned(), nodes: numbers(nodes), ..Group::default() }
+    pub fn new(name: impl Say, nodes: NodeSet) -> Self {
+        Group { name: name.said(), nodes: numbers(nodes), ..Group::default() }
     }
 }
 
 impl Mark {
     #[inline(never)]
-    pub fn new(name: String, index: u64, legends: &[&str]) -> Self {
-        let legend_after = legends.iter().map(|text| (*text).to_owned()).collect();
+    pub fn new(name: Phrase, index: u64, legends: &[&str]) -> Self {
+        let legend_after = legends.iter().map(Say::said).collect();
         Mark { name, index, legend_after, ..Mark::default() }
     }
 }

@@ -2,7 +2,7 @@
 //! punctuation, by the same rules for all protocols.
 
 use super::{Entry, Row, ShortRow};
-use crate::model::text::Excerpt;
+use stdx::{Phrase, Say};
 
 /// A name of this many letters is still recognised by its beginning.
 const LONG_NAME: usize = 7;
@@ -20,8 +20,8 @@ fn is_number(text: &str) -> bool {
 /// Finds the value of an entry that is given as plain text: the last piece, and within that piece the text
 /// behind an operation's sign.
 pub(crate) fn parse_entry(entry: &mut Entry) {
-    let Some(last) = pieces(&entry.text).pop() else { return };
-    entry.number = entry.text.parse().ok();
+    let Some(last) = pieces(entry.text.as_str()).pop() else { return };
+    entry.number = entry.text.as_str().parse().ok();
     entry.is_no_op = last == "no-op";
     let value = match last.split_once(['=', '+', '←', '→']) {
         Some((key, value)) if !key.is_empty() => value.trim_ascii(),
@@ -29,39 +29,38 @@ pub(crate) fn parse_entry(entry: &mut Entry) {
         _ => "",
     };
     for text in [last, value] {
-        if !text.is_empty() && text != entry.text {
-            entry.shorter.push(Excerpt::new(text, &entry.text));
+        if !text.is_empty() && entry.text != text {
+            entry.shorter.push(entry.text.excerpt(text));
         }
     }
 }
 
 /// Separates the version from a row that is given as plain text, such as `v1 · x = tea`.
 pub(crate) fn parse_row(row: &mut Row) {
-    if let Some((version, text)) = row.text.split_once([':', '·'])
+    if let Some((version, text)) = row.text.as_str().split_once([':', '·'])
         && text.starts_with(' ')
         && version.trim_ascii().strip_prefix('v').is_some_and(is_number)
     {
-        (row.version, row.text) = (version.trim_ascii().to_owned(), text.trim_ascii().to_owned());
+        (row.version, row.text) =
+            (version.trim_ascii().to_owned(), row.text.part(text.trim_ascii()));
     }
 }
 
 /// Adds the shorter alternatives of a row. A name never loses its value.
 pub(crate) fn shorten_row(row: &mut Row) {
-    let (text, note) = (&row.text, &row.note);
+    let (text, note) = (row.text.as_str(), row.note.as_str());
     if note.is_empty() {
         return;
     }
     let mut add = |text: &str, note: &str| {
-        row.shorter.push(ShortRow {
-            text: Excerpt::new(text, &row.text),
-            note: Excerpt::new(note, &row.note),
-        })
+        row.shorter.push(ShortRow { text: row.text.excerpt(text), note: row.note.excerpt(note) })
     };
-    for piece in pieces(note).into_iter().rev().filter(|piece| piece != note) {
+    for piece in pieces(note).into_iter().rev().filter(|piece| *piece != note) {
         add(text, piece);
     }
     if !row.version.is_empty() {
-        return add(&format!("{} · {text}", row.version), "");
+        let text = Phrase::join(vec![row.version.said(), row.text.clone()], " · ");
+        return row.shorter.push(ShortRow { text, note: Phrase::default() });
     }
     if text.contains(['=', ':']) {
         return add(text, "");
@@ -84,14 +83,14 @@ pub(crate) fn shorten_row(row: &mut Row) {
 }
 
 /// A message's label without its details, or without a kind in capitals that stands before them.
-pub(crate) fn of_label(label: &str) -> Option<String> {
-    if let Some((head, details)) = label.rsplit_once(':')
+pub(crate) fn of_label(label: &Phrase) -> Option<Phrase> {
+    if let Some((head, details)) = label.as_str().rsplit_once(':')
         && details.starts_with(' ')
         && head.ends_with(|last: char| last.is_ascii_digit())
     {
-        return Some(head.to_owned());
+        return Some(label.part(head));
     }
-    let (head, details) = label.split_once('·')?;
+    let (head, details) = label.as_str().split_once('·')?;
     let is_kind = head.trim_ascii().bytes().all(|byte| byte.is_ascii_uppercase());
-    Some(if is_kind { details } else { head }.trim_ascii().to_owned())
+    Some(label.part(if is_kind { details } else { head }.trim_ascii()))
 }

@@ -2,6 +2,7 @@
 
 use consistency::Model;
 use serde::Serialize;
+use stdx::{Phrase, Say};
 
 use super::faults::Reach;
 use super::recorder::{Holding, Value};
@@ -87,8 +88,8 @@ pub(crate) enum Ending {
 
 impl Panel {
     /// Plays a script in the cluster of a scenario's header.
-    pub fn of(id: &'static str, header: &str, script: &Script) -> Result<Panel, String> {
-        let header = text::parse(header).map_err(|error| error.to_string())?;
+    pub fn of(id: &'static str, header: &str, script: &Script) -> Result<Panel, Phrase> {
+        let header = text::parse(header).map_err(|error| error.said())?;
         let plan = script.plan();
         let faultless = Plan { faults: Vec::new(), ..plan.clone() };
         let play = |plan| {

@@ -1,6 +1,8 @@
 //! Records what each node shows during a run, and which node answers each request.
 
-use serde::Serialize;
+use crate::model::text;
+use serde::{Serialize, Serializer};
+use stdx::serialise_with_parts;
 
 use crate::experiments::load::Observer;
 use crate::model::action::{Action, ActionKind};
@@ -11,6 +13,14 @@ use crate::world::{MessageInfo, Status, World};
 
 /// More fields would not fit on a band.
 const FIELDS_MAX: usize = 4;
+
+/// The page translates a figure where it draws it, so that a change of language needs no new runs.
+fn with_parts<S: Serializer>(fields: &[Field], serializer: S) -> Result<S::Ok, S::Error> {
+    let before = serialise_with_parts(true);
+    let serialised = text::data(fields, serializer);
+    serialise_with_parts(before);
+    serialised
+}
 
 /// The content of a band, or of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -24,6 +34,8 @@ pub(crate) enum Value {
     /// A node that shows no such value.
     State {
         role: &'static str,
+        #[serde(serialize_with = "with_parts")]
+        #[cfg_attr(test, ts(type = "{ name: string | { english: string }, value: string }[]"))]
         fields: Vec<Field>,
     },
     Down,
@@ -80,14 +92,15 @@ impl Recorder {
         if !std::mem::replace(&mut self.leads[node.index()], leads) && leads {
             self.elections.push((world.now_ms(), node));
         }
-        let value = match view.data.iter().find(|field| Some(&*field.name) == self.key.as_deref()) {
-            _ if is_down => Value::Down,
-            Some(field) => Value::Data { text: field.value.clone() },
-            None => {
-                view.data.truncate(FIELDS_MAX);
-                Value::State { role: view.role, fields: view.data }
-            }
-        };
+        let value =
+            match view.data.iter().find(|field| Some(field.name.as_str()) == self.key.as_deref()) {
+                _ if is_down => Value::Down,
+                Some(field) => Value::Data { text: field.value.to_string() },
+                None => {
+                    view.data.truncate(FIELDS_MAX);
+                    Value::State { role: view.role, fields: view.data }
+                }
+            };
         index_in(&mut self.values, value)
     }
 }

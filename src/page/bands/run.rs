@@ -1,7 +1,7 @@
 //! Plays a plan on one protocol.
 
 use stdx::stable_hash::{Purpose, draw};
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 use super::faults::Reach;
 use super::recorder::{Recorder, Value};
@@ -40,7 +40,7 @@ impl Run {
         plan: &Plan,
         reach: Reach,
         values: Vec<Value>,
-    ) -> Result<Self, String> {
+    ) -> Result<Self, Phrase> {
         let mut run = Run::warmed_up(header, plan, reach)?;
         run.record(values);
         run.play(plan.end_ms)?;
@@ -48,7 +48,7 @@ impl Run {
     }
 
     /// Runs to the start of the figure.
-    pub fn warmed_up(header: &Scenario, plan: &Plan, reach: Reach) -> Result<Self, String> {
+    pub fn warmed_up(header: &Scenario, plan: &Plan, reach: Reach) -> Result<Self, Phrase> {
         let loaded = LoadedRun::new(header, Recorder::default())?;
         let helpers = helpers_of(&loaded.world);
         let mut cold =
@@ -92,7 +92,7 @@ impl Run {
     }
 
     /// Follows the plan until a time of the figure.
-    pub fn play(&mut self, until_ms: u64) -> Result<(), String> {
+    pub fn play(&mut self, until_ms: u64) -> Result<(), Phrase> {
         while self.now_ms < until_ms {
             self.act(self.now_ms)?;
             let times = self.plan.faults.iter().flat_map(|fault| [fault.from_ms, fault.to_ms]);
@@ -104,7 +104,7 @@ impl Run {
     }
 
     /// Ends the faults, sends the remaining calls, and lets more time pass, which the scenario leaves out.
-    pub fn drain(&mut self) -> Result<(), String> {
+    pub fn drain(&mut self) -> Result<(), Phrase> {
         self.act(self.plan.end_ms)?;
         let loaded = &mut self.loaded;
         while (0..self.plan.calls.len()).any(|call| loaded.record(call).is_none()) {
@@ -157,7 +157,7 @@ impl Run {
         }
     }
 
-    fn act(&mut self, now_ms: u64) -> Result<(), String> {
+    fn act(&mut self, now_ms: u64) -> Result<(), Phrase> {
         for fault in self.plan.faults.iter_mut().filter(|fault| fault.from_ms == now_ms) {
             fault.resolve(&self.loaded.world, self.helpers);
         }
@@ -180,12 +180,12 @@ impl Run {
         Ok(())
     }
 
-    fn run_until(&mut self, until_ms: u64) -> Result<(), String> {
+    fn run_until(&mut self, until_ms: u64) -> Result<(), Phrase> {
         let until_ms = self.plan.origin_ms + until_ms;
         while self.loaded.world.now_ms() < until_ms {
             let world = &self.loaded.world;
             if world.work() > WORK_MAX {
-                return Err(worded!(
+                return Err(phrase!(
                     "{0} reaches a figure's limit of work at {1} ms; use a shorter run or fewer nodes",
                     world.sheet().title,
                     world.now_ms()
@@ -198,7 +198,7 @@ impl Run {
     }
 
     /// A draw depends only on the link and the time, so moving a fault draws no other messages.
-    fn lose_messages(&mut self) -> Result<(), String> {
+    fn lose_messages(&mut self) -> Result<(), Phrase> {
         let world = &self.loaded.world;
         let Some(now_ms) = world.now_ms().checked_sub(self.plan.origin_ms) else { return Ok(()) };
         let mut lost = Vec::new();

@@ -7,6 +7,7 @@ use crate::scenario::Scenario;
 use crate::scenario::comparison::{
     Comparison, FaultKind, Plan, helpers_of, moved, renumbered, with_helper,
 };
+use stdx::{Phrase, Say};
 
 pub struct Contender {
     pub header: Scenario,
@@ -22,10 +23,8 @@ impl Contender {
     pub fn of(comparison: &Comparison, plan: &Plan, side: usize) -> Contender {
         // A helper stands for a replicated service, so it avoids the faults.
         let sites = &comparison.headers[side].config.sites;
-        let hit = plan
-            .faults
-            .iter()
-            .fold(EndpointSet::default(), |all, it| all.union(it.members(&sites)));
+        let hit =
+            plan.faults.iter().fold(EndpointSet::default(), |all, it| all.union(it.members(sites)));
         let spared =
             sites.iter().position(|site| site.members.intersection(hit).is_empty()).unwrap_or(0);
         let own = &comparison.sides[side];
@@ -49,7 +48,7 @@ impl Contender {
         }
     }
 
-    pub fn warmed_up(&self) -> Result<Run, String> {
+    pub fn warmed_up(&self) -> Result<Run, Phrase> {
         Run::warmed_up(&self.header, &self.plan, Reach::OwnSide)
     }
 }
@@ -73,16 +72,16 @@ fn shifted(mut plan: Plan) -> Plan {
 }
 
 impl Comparison {
-    fn helpers(&self, side: usize) -> Result<u16, String> {
+    fn helpers(&self, side: usize) -> Result<u16, Phrase> {
         let header = &self.headers[side];
         let world = header.entry().world(header.config.clone());
-        Ok(helpers_of(&world.map_err(|error| error.to_string())?))
+        Ok(helpers_of(&world.map_err(|error| error.said())?))
     }
 
     /// As [`Comparison::with_extra_helpers`], unless something happens to the first side's helper.
     pub(super) fn with_equal_replicas(&self) -> Option<Comparison> {
         let sites = &self.headers[0].config.sites;
-        let is_hit = self.plan.faults.iter().any(|it| it.members(&sites).contains(NodeId(0)));
+        let is_hit = self.plan.faults.iter().any(|it| it.members(sites).contains(NodeId(0)));
         if is_hit && self.helpers(0).ok()? > 0 {
             return None;
         }
@@ -91,7 +90,7 @@ impl Comparison {
 
     /// Takes one side's helper out of the cluster, with all that names it. That side's replicas keep their
     /// faults and their clients.
-    pub(super) fn with_extra_helpers(&self, side: usize) -> Result<Comparison, String> {
+    pub(super) fn with_extra_helpers(&self, side: usize) -> Result<Comparison, Phrase> {
         let taken = if self.has_extra_helpers { 0 } else { self.helpers(side)? };
         let mut text =
             format!("helpers extra\nboth nodes {}\n", self.headers[0].config.nodes - taken);

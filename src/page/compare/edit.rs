@@ -4,6 +4,7 @@ use crate::scenario::comparison::{
     Comparison, headers, is_shared, number, unreadable, word_and_rest,
 };
 use crate::scenario::{Pace, Scenario, Words, program, text};
+use stdx::Phrase;
 
 /// The protocols whose `disk` lines give the balances of accounts.
 const BANKS: [&str; 3] = ["two_phase_commit", "three_phase_commit", "paxos_commit"];
@@ -14,7 +15,7 @@ impl Comparison {
     /// - `replace INDEX LINE` and `remove INDEX fault`, or `request`;
     /// - `cluster LINES`, `shared LINE` for one of these lines, `forget-steps` and `equal-replicas`;
     /// - `side INDEX` and then `protocol ID`, `same`, `file TEXT`, `set ID VALUE` or `without RULES`.
-    pub(super) fn edited(mut self, edit: &str) -> Result<Comparison, String> {
+    pub(super) fn edited(mut self, edit: &str) -> Result<Comparison, Phrase> {
         let (verb, rest) = word_and_rest(edit);
         let (index, line) = word_and_rest(rest);
         match verb {
@@ -64,7 +65,7 @@ impl Comparison {
     }
 
     /// The requests of a client that no longer exists go with the client.
-    fn in_cluster(mut self, lines: &str) -> Result<Comparison, String> {
+    fn in_cluster(mut self, lines: &str) -> Result<Comparison, Phrase> {
         let lines = lines.lines().map(str::trim).filter(|line| !line.is_empty());
         let is_new = |line: &str| self.cluster.lines().all(|old| old != line);
         let resize = lines.clone().find(|line| line.starts_with("nodes ") && is_new(line));
@@ -72,7 +73,7 @@ impl Comparison {
         let [Scenario { config, .. }, _] =
             headers(&self.cluster, &self.sides, self.has_extra_helpers, resize)?;
         self.plan.calls.retain(|call| call.client.0 < config.clients);
-        let has_moved = &config.sites != &self.headers[0].config.sites;
+        let has_moved = config.sites != self.headers[0].config.sites;
         self.plan.homes.truncate(if has_moved { 0 } else { config.clients.into() });
         for home in self.plan.homes.iter_mut().chain(&mut self.plan.leader) {
             home.0 = home.0.min(config.nodes - 1);
@@ -99,10 +100,10 @@ fn move_last<T>(list: &mut Vec<T>, index: usize) {
     }
 }
 
-fn read_file(source: &str) -> Result<Scenario, String> {
+fn read_file(source: &str) -> Result<Scenario, Phrase> {
     let read =
         if files::opens_scenario(source) { text::parse(source) } else { program::read(source) };
-    read.map_err(|error| stdx::worded!("line {0} of the file: {1}", error.line, error.message))
+    read.map_err(|error| stdx::phrase!("line {0} of the file: {1}", error.line, error.message))
 }
 
 /// The header's lines, and the source code from `program` on.

@@ -14,6 +14,7 @@ use crate::scenario::run::Unfolding;
 use crate::scenario::{Pace, Scenario, Step};
 use crate::world::World;
 use crate::world::workload::WORKLOADS;
+use stdx::{Phrase, Say};
 
 /// Protocols that are best compared with another than those of `USUAL_PARTNERS`.
 const PARTNERS: [(&str, &str); 5] = [
@@ -35,7 +36,7 @@ const ADDED_CLIENTS: u8 = 2;
 /// The end of a fault that no step has ended yet.
 const OPEN: u64 = u64::MAX;
 
-pub fn import(run: &Scenario, address: &Address, at_ms: u64) -> Result<Comparison, String> {
+pub fn import(run: &Scenario, address: &Address, at_ms: u64) -> Result<Comparison, Phrase> {
     let mut run = run.clone();
     if run.config.clients == 0 && run.sheet().operations.contains(&GET) {
         run.config.clients = ADDED_CLIENTS;
@@ -55,7 +56,7 @@ pub fn import(run: &Scenario, address: &Address, at_ms: u64) -> Result<Compariso
         }
     }
     let mut comparison = Comparison::new(cluster, [first, second], false)?;
-    let mut world = run.entry().world(run.config.clone()).map_err(|error| error.to_string())?;
+    let mut world = run.entry().world(run.config.clone()).map_err(|error| error.said())?;
     let last_ms = carry_steps(run, &mut world, &mut comparison);
     let has_requests = comparison.vocabulary().is_some();
     let plan = &mut comparison.plan;
@@ -93,7 +94,7 @@ fn elects_too_late(header: &Scenario, plan: &Plan, margin_ms: u64) -> bool {
 }
 
 /// A protocol that takes the run's requests, or else the run's own with other rules.
-fn partner(run: &Scenario, cluster: &str, own: &str) -> Result<String, String> {
+fn partner(run: &Scenario, cluster: &str, own: &str) -> Result<String, Phrase> {
     let sheet = run.sheet();
     let workload = run.config.workload.map(|it| WORKLOADS[usize::from(it.workload)].operations);
     let mut used = workload.unwrap_or_default().to_vec();
@@ -131,10 +132,10 @@ fn carry_steps(run: &Scenario, world: &mut World, comparison: &mut Comparison) -
             if has_time && at_ms < LENGTH_MS_MAX {
                 last_ms = Some(at_ms);
                 if !matches!(step, Step::Act(action) if carry(action, at_ms, world, comparison)) {
-                    comparison.plan.steps.push((at_ms, run.step_text(step)));
+                    comparison.plan.steps.push((at_ms, run.step_text(step).to_string()));
                 }
             } else {
-                comparison.omitted.push(run.step_text(step));
+                comparison.omitted.push(run.step_text(step).to_string());
             }
         }
         is_replayed = is_replayed && has_clock && replay(world, step).is_some();

@@ -16,7 +16,7 @@ mod timeouts;
 mod trial;
 
 use serde::Serialize;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 use super::bands::{Value, index_in};
 use super::session::SessionError;
@@ -174,7 +174,7 @@ pub fn link_of_side(text: &str, side: usize, at_ms: u64) -> Result<String, Sessi
     run.play(plan.end_ms).map_err(SessionError::text)?;
     let mut scenario = run.loaded.scenario;
     let timeline =
-        Timeline::open(scenario.clone()).map_err(|error| SessionError::text(error.to_string()))?;
+        Timeline::open(scenario.clone()).map_err(|error| SessionError::text(error.said()))?;
     let actions = (0..).map_while(|index| timeline.action(BranchId(0), index));
     scenario.open_at = actions.take_while(|it| it.at_ms <= plan.origin_ms + at_ms).count() as u64;
     let link = link::encode(&Link { scenario, recorded: None });
@@ -191,7 +191,7 @@ fn open(text: &str) -> Result<(Comparison, Option<u64>), SessionError> {
         address.get("at").map(|at| number(at, 0, 999_999_999)).transpose().map_err(refusal)?;
     let comparison = match &*address.fragment {
         "" if address.get("with").is_some() => {
-            Err(worded!("{0} needs the link of a run after `#`", "`with`"))
+            Err(phrase!("{0} needs the link of a run after `#`", "`with`"))
         }
         "" => {
             let name =
@@ -201,7 +201,7 @@ fn open(text: &str) -> Result<(Comparison, Option<u64>), SessionError> {
                 Some((_, source)) => Comparison::parse(source),
                 None => {
                     let ids = QUESTIONS.map(|(id, _)| id).join(" ");
-                    Err(worded!(
+                    Err(phrase!(
                         "there is no comparison “{0}”; the built-in ones are `{1}`",
                         id,
                         ids
@@ -220,7 +220,7 @@ fn figure(
     script: String,
     at_ms: Option<u64>,
     known: Option<&str>,
-) -> Result<Compared, String> {
+) -> Result<Compared, Phrase> {
     let (plan, upper) = (comparison.resolved(), &comparison.headers[0]);
     let mut contenders = contenders(&comparison, &plan);
     let (mut panels, mut shown) = (Vec::new(), <[Trial; 2]>::default());
@@ -281,7 +281,9 @@ fn figure(
         clients: homes.map(|(client, home)| (client.to_string(), home.index())).collect(),
         sites: sites.collect(),
         faults: faults
-            .map(|((it, whole), hit)| FaultView::of(&it.kind.text(upper), it.kind, whole, hit))
+            .map(|((it, whole), hit)| {
+                FaultView::of(it.kind.text(upper).as_str(), it.kind, whole, hit)
+            })
             .collect(),
         calls: calls.collect(),
         key: key.as_deref().map(str::to_owned),
@@ -305,7 +307,7 @@ fn written_values(plan: &Plan) -> Vec<Value> {
     let mut values = Vec::new();
     let called = plan.calls.iter().filter_map(|call| call.operation.as_ref());
     for text in plan.preparation.iter().chain(called).filter_map(Operation::brief_value) {
-        index_in(&mut values, Value::Data { text: text.to_owned() });
+        index_in(&mut values, Value::Data { text: text.into() });
     }
     values
 }

@@ -255,7 +255,7 @@ fn a_refusal_names_its_reason() {
         ("", "remove 1 fault", "no part of a comparison"),
     ] {
         let message = compared(address, edit, Some("")).unwrap_err().message;
-        assert!(message.contains(reason), "{address} {edit}: {message}");
+        assert!(message.as_str().contains(reason), "{address} {edit}: {message}");
     }
 }
 

@@ -9,7 +9,7 @@ use crate::model::operation::Operation;
 use crate::protocol::Sheet;
 use crate::world::Refusal;
 use crate::world::bounds::SPAN_MS_MAX;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// An action as the page sends it: a word, and what belongs to it. Nodes and clients are numbers
 /// from zero. One flat record rather than an enum, because an enum's deserialiser alone was a
@@ -50,7 +50,7 @@ impl ActionRequest {
     /// # Errors
     /// A sentence for the person who asked: an operation that cannot be read, an unknown rule, a
     /// number that no node or client can have.
-    pub fn kind(&self, sheet: &Sheet) -> Result<(ActionKind, u32), String> {
+    pub fn kind(&self, sheet: &Sheet) -> Result<(ActionKind, u32), Phrase> {
         if self.word == "wait" {
             return Ok((ActionKind::Wait, need(self.amount, "an amount")?));
         }
@@ -63,7 +63,7 @@ impl ActionRequest {
             _ => form.word == self.word,
         };
         let form = ACTION_FORMS.iter().rev().find(is_meant);
-        let form = form.ok_or_else(|| worded!("there is no action “{0}”", self.word))?;
+        let form = form.ok_or_else(|| phrase!("there is no action “{0}”", self.word))?;
         let mut inputs = Inputs::default();
         for input in form.inputs {
             match input {
@@ -80,7 +80,7 @@ impl ActionRequest {
                 Input::rule => {
                     let id = self.rule.as_deref().unwrap_or_default();
                     inputs.rule =
-                        sheet.rule(id).ok_or_else(|| worded!("there is no rule “{0}”", id))?;
+                        sheet.rule(id).ok_or_else(|| phrase!("there is no rule “{0}”", id))?;
                 }
                 Input::on => inputs.on = self.on,
                 Input::client => inputs.client = need_client(self.client)?,
@@ -92,7 +92,7 @@ impl ActionRequest {
                     let text = self.operation.as_deref().unwrap_or_default();
                     let words: Vec<&str> = text.split_whitespace().collect();
                     inputs.operation = Operation::parse(&words)
-                        .map_err(|expected| worded!("expected {0}, found “{1}”", expected, text))?;
+                        .map_err(|expected| phrase!("expected {0}, found “{1}”", expected, text))?;
                 }
                 Input::command => inputs.command = small(self.command, "a command")?,
                 Input::argument => inputs.argument = need_node(self.argument, "argument")?,
@@ -107,7 +107,7 @@ impl ActionRequest {
 
 impl Session {
     /// As [`ActionRequest::kind`]. The argument of a command that takes none is ignored.
-    pub(crate) fn requested(&self, request: &ActionRequest) -> Result<(ActionKind, u32), String> {
+    pub(crate) fn requested(&self, request: &ActionRequest) -> Result<(ActionKind, u32), Phrase> {
         let world = self.world();
         let mut requested = request.kind(world.sheet())?;
         if let ActionKind::Command { node, command, argument } = requested.0 {
@@ -160,30 +160,30 @@ impl Session {
     }
 }
 
-fn need(value: Option<u32>, what: &str) -> Result<u32, String> {
-    value.ok_or_else(|| worded!("expected {0}", what))
+fn need(value: Option<u32>, what: impl Say) -> Result<u32, Phrase> {
+    value.ok_or_else(|| phrase!("expected {0}", what))
 }
 
-fn small(value: Option<u32>, what: &str) -> Result<u8, String> {
-    u8::try_from(need(value, what)?).map_err(|_| worded!("expected {0}", what))
+fn small(value: Option<u32>, what: &str) -> Result<u8, Phrase> {
+    u8::try_from(need(value, what)?).map_err(|_| phrase!("expected {0}", what))
 }
 
-fn need_node(id: Option<u32>, word: &str) -> Result<NodeId, String> {
-    match u16::try_from(need(id, &worded!("a node for `{0}`", word))?) {
+fn need_node(id: Option<u32>, word: &str) -> Result<NodeId, Phrase> {
+    match u16::try_from(need(id, &phrase!("a node for `{0}`", word))?) {
         Ok(id) if id < NODES_MAX => Ok(NodeId(id)),
-        _ => Err("there is no such node".to_owned()),
+        _ => Err("there is no such node".into()),
     }
 }
 
-fn need_client(id: Option<u32>) -> Result<ClientId, String> {
+fn need_client(id: Option<u32>) -> Result<ClientId, Phrase> {
     match u8::try_from(need(id, "a client")?) {
         Ok(id) if id < CLIENTS_MAX => Ok(ClientId(id)),
-        _ => Err("there is no such client".to_owned()),
+        _ => Err("there is no such client".into()),
     }
 }
 
-fn nodes(ids: &[u32]) -> Result<Box<EndpointSet>, String> {
+fn nodes(ids: &[u32]) -> Result<Box<EndpointSet>, Phrase> {
     let member = |id: &u32| Endpoint::from_code((*id).try_into().ok()?);
     let members: Option<EndpointSet> = ids.iter().map(member).collect();
-    members.map(Box::new).ok_or_else(|| "there is no such node".to_owned())
+    members.map(Box::new).ok_or_else(|| "there is no such node".into())
 }

@@ -3,7 +3,7 @@
 //! They are kept beside the timeline, so that writing changes no branch. [`Session::about`] and
 //! [`Session::notes`] show them, and every text and link of the run contains them.
 
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 use super::{Session, SessionError};
 use crate::scenario::bounds::WORDS_BYTES_MAX;
@@ -29,7 +29,7 @@ pub(super) struct Annotations {
 pub(super) struct CarriedExpectation {
     pub at: Moment,
     pub expectation: Expectation,
-    pub failure: Option<String>,
+    pub failure: Option<Phrase>,
 }
 
 impl Annotations {
@@ -217,7 +217,7 @@ pub(super) fn words(texts: [&str; 2]) -> Result<Words, SessionError> {
     for (language, text) in Language::ALL.into_iter().zip(texts) {
         let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
         if line.len() > WORDS_BYTES_MAX {
-            return Err(SessionError::text(worded!("at most {0} bytes of words", WORDS_BYTES_MAX)));
+            return Err(SessionError::text(phrase!("at most {0} bytes of words", WORDS_BYTES_MAX)));
         }
         if !line.is_empty() {
             words.insert(language, line);

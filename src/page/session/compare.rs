@@ -6,7 +6,7 @@ use crate::model::view::{Formula, Meter};
 use crate::scenario::blocks::{BlockKind, Blocks};
 use crate::scenario::{Scenario, text};
 use crate::timeline::Timeline;
-use stdx::worded;
+use stdx::phrase;
 
 /// A scenario in which a header line replaces the line of the same kind.
 fn with_line(scenario: &Scenario, line: &str) -> Result<Scenario, SessionError> {
@@ -29,7 +29,7 @@ fn with_line(scenario: &Scenario, line: &str) -> Result<Scenario, SessionError> 
         lines.insert(1, line);
     }
     text::parse(&lines.join("\n"))
-        .map_err(|error| SessionError::text(worded!("“{0}”: {1}", line, error.message)))
+        .map_err(|error| SessionError::text(phrase!("“{0}”: {1}", line, error.message)))
 }
 
 impl Session {
@@ -74,7 +74,7 @@ impl Session {
         // What is wrong later in a costly run shows when the text is opened, in slices.
         Timeline::begin(scenario.clone())
             .and_then(|mut timeline| timeline.unfold(ANSWER_WORK_MAX))
-            .map_err(|error| SessionError::text(worded!("“{0}”: {1}", line, error)))?;
+            .map_err(|error| SessionError::text(phrase!("“{0}”: {1}", line, error)))?;
         // Moves were written for the former setup, but a table of designs follows the change.
         Ok(match self.has_play() {
             true => self.text_of(&scenario),

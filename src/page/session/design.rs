@@ -1,6 +1,7 @@
 //! What a design adds to the stage: the actions that a user may take, the choices that they meet, and
 //! what handlers have printed or recorded.
 
+use crate::model::text;
 use serde::Serialize;
 
 use super::{ANSWER_WORK_MAX, ActionRequest, Session, SessionError};
@@ -29,6 +30,7 @@ pub(crate) struct DesignView {
     /// The lines that recent steps have printed, each with its step, the oldest first.
     printed: Vec<(u64, String)>,
     /// The ghost variables.
+    #[serde(serialize_with = "text::literal")]
     ghost: Vec<Field>,
     /// The nodes to blame for what the last step has violated.
     blamed: Vec<u16>,
@@ -71,7 +73,7 @@ impl Session {
         let is_arranged = words.any(|(word, _)| **word == *"arrange");
         DesignView {
             blamed: match violation {
-                Some(it) if usize::from(it.invariant) < declared => blamed_in(&it.why),
+                Some(it) if usize::from(it.invariant) < declared => blamed_in(it.why.as_str()),
                 // An assertion or a handler has failed.
                 Some(_) => world.last().touched.iter().map(|node| node.0).collect(),
                 None => Vec::new(),

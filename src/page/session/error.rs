@@ -3,6 +3,7 @@
 use std::fmt;
 
 use serde::Serialize;
+use stdx::{Phrase, Say};
 
 use crate::scenario::link::LinkError;
 use crate::world::Refusal;
@@ -17,7 +18,7 @@ pub struct SessionError {
     /// A stable word for the reason, for translation.
     pub code: String,
     /// One sentence that says what, where and what was expected.
-    pub message: String,
+    pub message: Phrase,
     /// The line of a text, from one.
     pub line: Option<u32>,
     /// The column of a text, from one.
@@ -25,29 +26,29 @@ pub struct SessionError {
 }
 
 impl SessionError {
-    pub(super) fn new(kind: &'static str, code: &str, message: String) -> Self {
+    pub(super) fn new(kind: &'static str, code: &str, message: Phrase) -> Self {
         SessionError { kind, code: code.to_owned(), message, line: None, column: None }
     }
 
     /// Something wrong with a text, told in one sentence.
-    pub fn text(message: String) -> Self {
+    pub fn text(message: Phrase) -> Self {
         SessionError::new("text", "syntax", message)
     }
 
     /// Something wrong with an action that a page asked for.
-    pub fn request(message: String) -> Self {
+    pub fn request(message: Phrase) -> Self {
         SessionError::new("refused", "no-such-name", message)
     }
 
     /// A node refuses an operator's command, in its own words.
-    pub(super) fn declined(reason: String) -> Self {
+    pub(super) fn declined(reason: Phrase) -> Self {
         SessionError::new("refused", "declined", reason)
     }
 }
 
 impl fmt::Display for SessionError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.message)
+        f.write_str(self.message.as_str())
     }
 }
 
@@ -55,13 +56,13 @@ impl std::error::Error for SessionError {}
 
 impl From<LinkError> for SessionError {
     fn from(error: LinkError) -> Self {
-        SessionError::new("link", error.code(), error.to_string())
+        SessionError::new("link", error.code(), error.said())
     }
 }
 
 impl From<Refusal> for SessionError {
     fn from(refusal: Refusal) -> Self {
-        SessionError::new("refused", refusal.code(), refusal.to_string())
+        SessionError::new("refused", refusal.code(), refusal.said())
     }
 }
 

@@ -18,7 +18,7 @@ impl Session {
         let view = |(place, ExpectationResult { index, text, failure, .. })| {
             let is_known = place < checked && index <= reached;
             let ok = is_known.then_some(failure.is_none());
-            ExpectationView { index, text, ok, why: failure.filter(|_| is_known) }
+            ExpectationView { index, text: text.to_string(), ok, why: failure.filter(|_| is_known) }
         };
         let mut views: Vec<ExpectationView> = results.into_iter().enumerate().map(view).collect();
         if self.carried_expectations(branch).next().is_some() {
@@ -31,7 +31,8 @@ impl Session {
                 text: self
                     .timeline
                     .scenario()
-                    .step_text(&Step::Expect(carried.expectation.clone())),
+                    .step_text(&Step::Expect(carried.expectation.clone()))
+                    .to_string(),
                 ok: is_known.then_some(carried.failure.is_none()),
                 why: carried.failure.clone().filter(|_| is_known),
             });

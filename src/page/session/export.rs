@@ -5,7 +5,7 @@ use crate::scenario::Scenario;
 use crate::scenario::blocks::{BlockKind, Blocks};
 use crate::scenario::bounds::{LINK_CHARS_MAX, STEPS_MAX};
 use crate::scenario::link::{self, Link};
-use stdx::worded;
+use stdx::phrase;
 
 impl Session {
     /// True if the scenario has moves, challenges, setbacks or jobs.
@@ -53,7 +53,7 @@ impl Session {
         let steps = scenario.steps.len();
         if steps > STEPS_MAX {
             let message =
-                worded!("this run has {0} steps; a link holds at most {1}", steps, STEPS_MAX);
+                phrase!("this run has {0} steps; a link holds at most {1}", steps, STEPS_MAX);
             return Err(SessionError::new("bound", "too-long", message));
         }
         let recorded = Some(self.timeline.record_within(moment, ANSWER_WORK_MAX));
@@ -61,7 +61,7 @@ impl Session {
         let link = link::encode_with_blocks(&Link { scenario, recorded }, &blocks);
         if link.len() > LINK_CHARS_MAX {
             let chars = link.len();
-            let message = worded!(
+            let message = phrase!(
                 "the link would have {0} characters; at most {1} are taken",
                 chars,
                 LINK_CHARS_MAX

@@ -16,7 +16,7 @@ use crate::scenario::{Pace, Scenario, Step};
 use crate::timeline::BranchId;
 use crate::world::World;
 use stdx::meter::Meter;
-use stdx::worded;
+use stdx::phrase;
 
 /// How many steps a figure can look back.
 const STEPS_MAX: u64 = 96;
@@ -59,7 +59,7 @@ impl Session {
             };
             if let Some((node, fault)) = world.figure_failure(before.as_ref()).or_else(in_sentence)
             {
-                let message = worded!("{0} (at {1}, step {2})", fault.message, node, step);
+                let message = phrase!("{0} (at {1}, step {2})", fault.message, node, step);
                 return Some(TextProblem { line: fault.line, column: fault.column, message });
             }
             // Replaying costly actions would hold up the editor.

@@ -2,11 +2,11 @@
 //! stands. docs/file-formats.md describes it; a change that breaks a reader needs another version.
 
 use serde::Serialize;
+use stdx::Phrase;
 
 use super::{LanguageWords, NoteView, Session};
 use crate::model::action::ActionKind;
 use crate::model::ids::{ClientId, NodeId};
-use crate::model::text;
 use crate::scenario::Pace;
 use crate::world::{REPLY_KIND, REQUEST_KIND, World, kind_name};
 
@@ -46,8 +46,7 @@ struct ViolationJson {
     invariant: &'static str,
     index: u64,
     ms: u64,
-    #[serde(serialize_with = "text::one")]
-    why: String,
+    why: Phrase,
 }
 
 #[derive(Default, Serialize)]
@@ -68,12 +67,10 @@ pub(crate) struct ActionJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     node: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[serde(serialize_with = "text::optional")]
-    timer: Option<&'static str>,
+    timer: Option<Phrase>,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     violated: bool,
-    #[serde(serialize_with = "text::one")]
-    text: String,
+    text: Phrase,
 }
 
 #[derive(Serialize)]
@@ -85,8 +82,7 @@ struct OperationJson {
     call_ms: u64,
     return_index: Option<u64>,
     return_ms: Option<u64>,
-    #[serde(serialize_with = "text::optional")]
-    outcome: Option<String>,
+    outcome: Option<Phrase>,
     gave_up_index: Option<u64>,
 }
 
@@ -186,7 +182,8 @@ fn action_json(world: &World, kind: &ActionKind) -> ActionJson {
         ActionKind::Duplicate(id) => on_message("duplicate", *id),
         ActionKind::Delay { message, .. } => on_message("delay", *message),
         ActionKind::Fire { node, timer } => {
-            let timer = world.sheet().timers.get(usize::from(timer.0)).map(|timer| timer.name);
+            let timer =
+                world.sheet().timers.get(usize::from(timer.0)).map(|timer| timer.name.into());
             ActionJson { timer, ..on_node("fire", node) }
         }
         ActionKind::Crash(node) => on_node("crash", node),

@@ -12,7 +12,7 @@ use crate::world::bounds::ACTION_WORK_MAX;
 use crate::world::{Status, World};
 use looping::Looping;
 use stdx::meter::Meter;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// The work of replaying the steps that are shown together. They are read once, not in every frame.
 const PAGE_WORK: u64 = ACTION_WORK_MAX;
@@ -117,7 +117,7 @@ fn event(
     for id in (0..world.config().nodes).map(NodeId) {
         let fault = fault(world, id);
         if before.map_or("", |before| self::fault(before, id)) != fault {
-            event.marks.push(span(LaneMarkKind::Fault, id, fault.to_owned(), 0));
+            event.marks.push(span(LaneMarkKind::Fault, id, fault.into(), 0));
         }
         let has_acted = before.is_none() || event.at == Some(id.0);
         if additions.is_none() && has_acted {
@@ -152,10 +152,10 @@ fn describe(event: &mut LaneEvent, before: &World, action: &ActionKind, world: &
         }
         ActionKind::Duplicate(id) => event.copied = Some(id.0),
         ActionKind::Fire { timer, .. } => {
-            event.cause = sheet.timers[usize::from(timer.0)].name.to_owned();
+            event.cause = sheet.timers[usize::from(timer.0)].name.into();
         }
         _ if let Some(call) = action.command_call() => {
-            event.cause = sheet.commands[usize::from(call.command)].name.to_owned();
+            event.cause = sheet.commands[usize::from(call.command)].name.into();
             event.is_command = true;
         }
         // A choice shows in the step that meets it.
@@ -168,7 +168,7 @@ fn describe(event: &mut LaneEvent, before: &World, action: &ActionKind, world: &
             event.at = Some(Endpoint::Client(*client).code());
         }
         ActionKind::JumpClock { node, ahead_ms } => {
-            let cell = Cell::new(worded!("clock +{0} ms", ahead_ms), 0, CellState::Open);
+            let cell = Cell::new(phrase!("clock +{0} ms", ahead_ms), 0, CellState::Open);
             event.at = Some(node.0);
             event.marks.push(LaneMark::new(LaneMarkKind::Stamp, node.0, CLOCK_JUMP_SLOT, cell));
         }
@@ -207,7 +207,7 @@ fn fault(world: &World, id: NodeId) -> &'static str {
 }
 
 /// The beginning of a span; without words, the end of one.
-fn span(kind: LaneMarkKind, id: NodeId, text: String, colour: u64) -> LaneMark {
+fn span(kind: LaneMarkKind, id: NodeId, text: Phrase, colour: u64) -> LaneMark {
     let state = if text.is_empty() { CellState::Missing } else { CellState::Settled };
     LaneMark::new(kind, id.0, 0, Cell::new(text, colour, state))
 }
@@ -236,10 +236,10 @@ fn usual_marks(before: Option<&World>, world: &World, id: NodeId, marks: &mut Ve
     };
     let present = tenure(is_sound, &now);
     if present != earlier.as_ref().and_then(|(was_sound, view)| tenure(*was_sound, view)) {
-        let mut mark = span(LaneMarkKind::Span, id, String::new(), 0);
+        let mut mark = span(LaneMarkKind::Span, id, Phrase::default(), 0);
         if let Some((role, number)) = present {
-            mark = span(LaneMarkKind::Span, id, role.to_owned(), number);
-            mark.cell.note = worded!("{0} {1}", period, number);
+            mark = span(LaneMarkKind::Span, id, role.into(), number);
+            mark.cell.note = Phrase::field(&period, &number);
         }
         marks.push(mark);
     }
@@ -249,7 +249,7 @@ fn usual_marks(before: Option<&World>, world: &World, id: NodeId, marks: &mut Ve
         Some((cell.index, cell.text.clone(), cell.period))
     };
     if let Some(field) = now.data.iter().find(|field| !earlier.data.contains(field)) {
-        marks.push(stamp(worded!("{0} = {1}", field.name, field.value), 0));
+        marks.push(stamp(phrase!("{0} = {1}", field.name, field.value), 0));
     } else if let Some((_, text, colour)) =
         newest(&now).filter(|it| Some(it) != newest(&earlier).as_ref())
     {
@@ -260,12 +260,13 @@ fn usual_marks(before: Option<&World>, world: &World, id: NodeId, marks: &mut Ve
         marks.push(stamp(brief.unwrap_or(text), colour));
     } else if world.config().is_design() {
         if let Some(field) = changed_field(&earlier, &now) {
-            let part = before.and_then(|it| world.changed_parts(it, Some(id), &field.name).pop());
+            let part =
+                before.and_then(|it| world.changed_parts(it, Some(id), field.name.as_str()).pop());
             // A changed part prints collections and `None` as Python does. For those values, use the
             // field's text, which matches the node's card.
             let is_plain = |text: &str| !text.contains(['(', '[', '{']) && !text.contains("None");
             let (text, note) = match part.filter(|part| is_plain(&part.assignment())) {
-                Some(part) => (part.assignment(), part.path),
+                Some(part) => (part.assignment().into(), part.path.into()),
                 None => (field.value.clone(), field.name.clone()),
             };
             let mut mark = stamp(text, 0);

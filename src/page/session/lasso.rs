@@ -34,7 +34,7 @@ impl Session {
         let first = timeline.world_at(branch, start);
         let _meter = Meter::start(ANSWER_WORK_MAX);
         let reason = goal.and_then(|goal| first.reason_against(goal)).unwrap_or_default();
-        Some(Lasso { start, end, property, text, blamed: blamed_in(&reason) })
+        Some(Lasso { start, end, property, text, blamed: blamed_in(reason.as_str()) })
     }
 }
 

@@ -67,14 +67,14 @@ use crate::scenario::blocks::Blocks;
 use crate::scenario::{Language, Words, print_network_of, print_workload};
 use crate::timeline::{BranchId, Moment, Timeline};
 use crate::world::bounds::ACTION_WORK_MAX;
-use crate::world::{World, kind_name, workload};
+use crate::world::{Violation, World, kind_name, workload};
 use stdx::meter::Meter;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// A session.
 pub struct Session {
     timeline: Timeline,
-    divergence: Option<String>,
+    divergence: Option<Phrase>,
     pub(super) blocks: Blocks,
     /// The state of `play.rs`. Its type is hidden, so that the code which drops it is not in the first load.
     #[cfg(any(test, target_arch = "wasm32"))]
@@ -126,8 +126,8 @@ impl Session {
     }
 
     /// The place where the replay of a link differed from the recorded run.
-    pub fn divergence(&self) -> Option<&str> {
-        self.divergence.as_deref()
+    pub fn divergence(&self) -> Option<&Phrase> {
+        self.divergence.as_ref()
     }
 
     fn world(&self) -> &World {
@@ -152,8 +152,9 @@ impl Session {
             seed: config.seed.to_string(),
             pace: scenario.pace,
             open_at: scenario.open_at,
-            network: print_network_of(&config.network),
-            workload: config.workload.as_ref().map(print_workload),
+            network: print_network_of(&config.network).to_string(),
+            network_text: print_network_of(&config.network),
+            workload: config.workload.as_ref().map(|it| print_workload(it).to_string()),
             workloads: workload::carried(sheet)
                 .map(|workload| WorkloadView { id: workload.id, text: workload.text })
                 .collect(),
@@ -286,7 +287,7 @@ impl Session {
                 last: last.map(|record| LastFrame {
                     text: record.operation.to_string(),
                     brief: record.operation.brief(),
-                    outcome: record.completion.as_ref().map(|done| done.outcome.to_string()),
+                    outcome: record.completion.as_ref().map(|done| done.outcome.said()),
                 }),
             })
         };
@@ -328,8 +329,7 @@ impl Session {
             touched: last.touched.map(|node| node.0),
             applied: names(last.applied),
             missed: names(last.missed),
-            refused: last.refusal.as_ref().map(|it| it.english()).or_else(|| last.refused.clone()),
-            said: last.refusal.clone(),
+            refused: last.refused.clone(),
             sent: last.sent.iter().map(|id| id.0).collect(),
             violated,
         }
@@ -373,13 +373,7 @@ impl Session {
             id: invariant.id,
             violated: (world.violations().iter())
                 .find(|violation| usize::from(violation.invariant) == place)
-                .map(|violation| ViolationView {
-                    index: violation.step,
-                    at_ms: violation.at_ms,
-                    // Worded anew, so that its template is known however long ago it happened.
-                    why: violation.said.english(),
-                    said: violation.said.clone(),
-                }),
+                .map(violation_view),
         };
         sheet.invariants.iter().enumerate().map(state).collect()
     }
@@ -424,10 +418,10 @@ impl Session {
     }
 
     /// The bounds that were reached, in words.
-    pub fn bounds(&self) -> Vec<String> {
+    pub fn bounds(&self) -> Vec<Phrase> {
         let mut reached = self.world().coverage().reached_limits();
         if self.timeline.cursor().index >= crate::scenario::bounds::ACTIONS_MAX {
-            reached.push(format!("{} actions", crate::scenario::bounds::ACTIONS_MAX));
+            reached.push(format!("{} actions", crate::scenario::bounds::ACTIONS_MAX).into());
         }
         reached.extend(self.limit());
         reached
@@ -476,7 +470,7 @@ impl Session {
             call_ms: record.call_ms,
             return_index: record.completion.as_ref().map(|done| done.return_step),
             return_ms: record.completion.as_ref().map(|done| done.return_ms),
-            outcome: record.completion.as_ref().map(|done| done.outcome.to_string()),
+            outcome: record.completion.as_ref().map(|done| done.outcome.said()),
             gave_up_index: record.gave_up_step,
         };
         world.history().records().iter().map(view).collect()
@@ -491,22 +485,22 @@ impl Session {
     pub fn history(&self) -> Result<String, SessionError> {
         let world = self.world();
         let (history, object) = crate::history::from_world(world)
-            .map_err(|why| SessionError::new("refused", "no-history", why.to_owned()))?;
+            .map_err(|why| SessionError::new("refused", "no-history", why.into()))?;
         Ok(consistency::formats::write(&history, object))
     }
 
     /// The action that leads from `index` to the next moment, in one line.
-    pub fn describe(&self, branch: u32, index: u64) -> String {
+    pub fn describe(&self, branch: u32, index: u64) -> Phrase {
         let branch = BranchId(branch.min(self.timeline.branches().len() as u32 - 1));
         match self.timeline.action(branch, index) {
             // There is an action, so the moment before it exists.
             Some(action) => self.timeline.world_at(branch, index).describe(&action.kind),
-            None => String::new(),
+            None => Phrase::default(),
         }
     }
 
     /// The actions `from..to` of the present branch, a line each, for reading aloud.
-    pub fn transcript(&self, from: u64, to: u64) -> Vec<String> {
+    pub fn transcript(&self, from: u64, to: u64) -> Vec<Phrase> {
         let Moment { branch, .. } = self.timeline.cursor();
         let length = self.timeline.length(branch);
         let from = from.min(length);
@@ -517,7 +511,7 @@ impl Session {
             let Some(action) = self.timeline.action(branch, index) else { break };
             // A checkpoint follows each costly action, so none is replayed.
             world = self.timeline.world_from(&world, branch, index);
-            lines.push(worded!("{0} ms: {1}", action.at_ms, world.describe(&action.kind)));
+            lines.push(phrase!("{0} ms: {1}", action.at_ms, world.describe(&action.kind)));
         }
         lines
     }
@@ -535,4 +529,18 @@ const TRANSCRIPT_LINES_MAX: u64 = 1000;
 
 fn by_language(words: &Words) -> LanguageWords {
     LanguageWords { en: words.get(&Language::En).cloned(), zh: words.get(&Language::Zh).cloned() }
+}
+
+fn violation_view(Violation { step, at_ms, why, .. }: &Violation) -> ViolationView {
+    let (mut state, mut account) = (None, Vec::new());
+    match (why.template(), why.values()) {
+        (Some("{0} State: {1}."), [sentence, values]) => {
+            state = Some((sentence.clone(), values.as_str().to_owned()))
+        }
+        (Some("{0} This fails: {1}." | "{0} This fails at {1}: {2}."), [_, parts @ ..]) => {
+            account = parts.to_vec()
+        }
+        _ => {}
+    }
+    ViolationView { index: *step, at_ms: *at_ms, why: why.clone(), state, account }
 }

@@ -5,7 +5,7 @@ use crate::scenario::blocks::Blocks;
 use crate::scenario::link::{self, Link, Recorded};
 use crate::scenario::{Scenario, text};
 use crate::timeline::{OpenError, Timeline};
-use stdx::Phrase;
+use stdx::{Phrase, Say};
 
 /// The units of work of one slice: a few milliseconds.
 pub(super) const SLICE_WORK: u64 = 25_000;
@@ -77,7 +77,7 @@ impl Session {
     fn begin(scenario: Scenario, opening: Opening) -> Result<Self, SessionError> {
         match Timeline::begin(scenario) {
             Ok(timeline) => Ok(Session { opening, ..Self::of(timeline) }),
-            Err(error) => Err(SessionError::new(opening.kind, "step", error.to_string())),
+            Err(error) => Err(SessionError::new(opening.kind, "step", error.said())),
         }
     }
 
@@ -95,7 +95,7 @@ impl Session {
                 OpenError::Setup(_) => None,
             };
             let code = if self.limit().is_some() { "bound" } else { "step" };
-            let error = SessionError::new(self.opening.kind, code, error.to_string());
+            let error = SessionError::new(self.opening.kind, code, error.said());
             SessionError { line, column: line.map(|_| 1), ..error }
         })
     }
@@ -113,8 +113,8 @@ impl Session {
     }
 
     /// The bound on work or memory at which the run cannot go on from the present moment, in words.
-    pub(crate) fn limit(&self) -> Option<String> {
-        self.world().within_bounds().err().map(|bound| bound.to_string())
+    pub(crate) fn limit(&self) -> Option<Phrase> {
+        self.world().within_bounds().err().map(|bound| bound.said())
     }
 
     /// As [`Timeline::run_until`], for a few slices at most: a frame must not wait for costly actions.

@@ -171,7 +171,7 @@ mod tests {
         let next = session.next_event().unwrap();
         (from..next).for_each(|_| assert!(session.timeline.forward()));
         assert!(next > from + 1);
-        assert!(session.sentence(next).unwrap().text.to_text().contains("starts an election"));
+        assert!(session.sentence(next).unwrap().text.as_str().contains("starts an election"));
 
         let mut calm = Session::from_text("protocol raft\nnodes 3\nrun 1000").unwrap();
         calm.timeline.seek(branch, u64::MAX);

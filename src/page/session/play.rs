@@ -143,8 +143,9 @@ impl Session {
     /// The text of the scenario that shows a challenge's solution.
     pub(crate) fn solution(&mut self, id: &str) -> Result<String, SessionError> {
         self.with_play(|session, PlayState { play, .. }| {
-            let challenge = (play.challenges.iter().find(|it| it.id == id))
-                .ok_or_else(|| SessionError::request(format!("there is no challenge “{id}”")))?;
+            let challenge = (play.challenges.iter().find(|it| it.id == id)).ok_or_else(|| {
+                SessionError::request(format!("there is no challenge “{id}”").into())
+            })?;
             let (mut scenario, Words { en, zh }) =
                 (play.solution(challenge, &|| None)?, challenge.title.clone());
             scenario.title = Language::ALL.into_iter().zip([en, zh]).collect();

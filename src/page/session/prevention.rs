@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::{Session, SessionError};
 use crate::model::ids::RuleId;
 use crate::scenario::Scenario;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// A rule that would have kept a promise.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -75,7 +75,7 @@ impl Session {
         let sheet = self.timeline.scenario().sheet();
         let place = sheet.rules.iter().position(|one| one.id == rule);
         let place =
-            place.ok_or_else(|| SessionError::request(worded!("there is no rule “{0}”", rule)))?;
+            place.ok_or_else(|| SessionError::request(phrase!("there is no rule “{0}”", rule)))?;
         Ok(self.timeline.replay_with(RuleId(place as u8), from)?)
     }
 
@@ -83,7 +83,7 @@ impl Session {
     ///
     /// # Errors
     /// The run does not fit this one.
-    pub fn branch_like(&mut self, other: Scenario, from: u64) -> Result<(), String> {
+    pub fn branch_like(&mut self, other: Scenario, from: u64) -> Result<(), Phrase> {
         self.timeline.branch_like(other, from)
     }
 }

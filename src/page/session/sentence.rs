@@ -7,8 +7,6 @@ use super::figure::key_count;
 use super::opening::SLICE_WORK;
 use crate::model::action::{Action, ActionKind};
 use crate::model::ids::{RuleId, RuleSet};
-#[cfg(test)]
-use crate::model::phrase::declared;
 use crate::sentence::difference::{Difference, differences};
 use crate::sentence::{Transition, WordedStep, upcoming};
 use crate::world::{Status, World};
@@ -24,10 +22,8 @@ const SEARCHED_MAX: u64 = 256;
 pub(crate) struct StepSentence {
     /// The number of actions up to the end of the step.
     pub index: u64,
-    #[cfg_attr(test, ts(as = "declared::Phrase"))]
     pub text: Phrase,
     /// The main change, which is a part of `text`.
-    #[cfg_attr(test, ts(as = "Option<declared::Phrase>"))]
     pub marked: Option<Phrase>,
     /// The rules that decided something, after the missed ones.
     pub rules: Vec<CitedRule>,
@@ -36,7 +32,6 @@ pub(crate) struct StepSentence {
     /// False for heartbeats, waits and other routine.
     pub is_significant: bool,
     /// The reason why an invariant became false in this step.
-    #[cfg_attr(test, ts(as = "Option<declared::Phrase>"))]
     pub violation: Option<Phrase>,
 }
 
@@ -55,9 +50,7 @@ pub(crate) struct CellChange {
     /// The id of a row, entry, tally, track or tile of the picture; or `TILE.chip`, or `MATRIX.ROW.COLUMN`.
     pub id: String,
     /// Empty for a new cell.
-    #[cfg_attr(test, ts(as = "declared::Phrase"))]
     pub old: Phrase,
-    #[cfg_attr(test, ts(as = "declared::Phrase"))]
     pub new: Phrase,
 }
 
@@ -85,7 +78,7 @@ impl Session {
                 .violations()
                 .iter()
                 .find(|it| it.step == index)
-                .map(|it| it.said.clone()),
+                .map(|it| it.why.clone()),
         })
     }
 
@@ -182,9 +175,9 @@ impl Session {
         })?;
         let [old, new] = self.last_two_pictures()?;
         let mut found = differences(&old, &new, node);
-        if let Some(marked) = marked.map(Phrase::to_text).filter(|_| found.len() > 1) {
+        if let Some(marked) = marked.map(Phrase::as_str).filter(|_| found.len() > 1) {
             let score = |it: &Difference| {
-                shared_letters(&format!("{} {}", it.name, it.new.to_text()), &marked)
+                shared_letters(&format!("{} {}", it.name, it.new.as_str()), marked)
             };
             let best = found.iter().map(score).max().filter(|best| *best > 0)?;
             let main = found.iter().position(|it| score(it) == best)?;

@@ -160,7 +160,9 @@ impl Session {
         let (Some([level, shown, steps @ ..]), Some(_)) =
             (numbers.as_deref(), scenario.config.scripted())
         else {
-            return Err(SessionError::request(format!("“{value}” are no steps of this run")));
+            return Err(SessionError::request(
+                format!("“{value}” are no steps of this run").into(),
+            ));
         };
         let steps = Vec::from_iter(steps.chunks_exact(2).map(|step| (step[0], step[1].into())));
         Ok(self.text_of(&scenario.with_scripted_steps((*level).into(), &steps, (*shown).into())))
@@ -273,7 +275,7 @@ mod tests {
     #[test]
     fn a_wrong_value_is_named_with_what_was_expected() {
         let error = Session::from_text(RUN).unwrap().with_setup("loss", "many").unwrap_err();
-        assert!(error.message.ends_with("such as 5% or 0.5%, found “many%”"), "{error}");
+        assert!(error.message.as_str().ends_with("such as 5% or 0.5%, found “many%”"), "{error}");
     }
 
     #[test]

@@ -5,8 +5,6 @@ use std::task::Poll;
 use serde::Serialize;
 
 use super::{Session, SessionError};
-#[cfg(test)]
-use crate::model::phrase::declared;
 use crate::model::picture::TILED_NODES_MAX;
 use crate::scenario::Language;
 use crate::situation::{Assessment, Sentences, Situation};
@@ -21,10 +19,8 @@ const FOLLOWED_STEPS_MAX: u64 = 500;
 #[serde(rename_all = "camelCase")]
 pub(crate) struct SituationView {
     /// Empty unless the run is steady at the present step.
-    #[cfg_attr(test, ts(as = "Vec<declared::Phrase>"))]
     pub sentences: Vec<Phrase>,
     /// The clause of the sentences that says what fails.
-    #[cfg_attr(test, ts(as = "Option<declared::Phrase>"))]
     pub failure: Option<Phrase>,
     /// True if the run is stuck, or if no node changes any more. Later steps then tell nothing new.
     pub is_settled: bool,

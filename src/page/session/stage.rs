@@ -4,6 +4,7 @@ use super::{Newest, NextView, Session};
 use crate::model::action::ActionKind;
 use crate::model::ids::NodeId;
 use crate::model::picture::CellState;
+use stdx::Phrase;
 
 /// With more nodes than this a card is a dot, which shows the newest of what it holds.
 pub(super) const CARDS_MAX: u16 = 24;
@@ -13,7 +14,7 @@ impl Session {
     pub(super) fn newest(&self, node: NodeId) -> Option<Newest> {
         let entries = self.world().node_picture(node).last_entries();
         let entry = entries.into_iter().max_by_key(|entry| entry.colour)?;
-        let text = if entry.state == CellState::Missing { String::new() } else { entry.text };
+        let text = if entry.state == CellState::Missing { Phrase::default() } else { entry.text };
         Some(Newest { text, period: entry.colour })
     }
 

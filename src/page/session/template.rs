@@ -10,6 +10,7 @@ use crate::scenario::{Scenario, Step, run, text};
 use crate::timeline::Timeline;
 use crate::world::World;
 use crate::world::workload::WORKLOADS;
+use stdx::Say;
 
 /// The most units of work of the steps that a new run takes over. A large cluster gets fewer steps.
 const STEPS_WORK_MAX: u64 = 3_000_000;
@@ -41,7 +42,7 @@ pub(super) fn from_template(source: &str, chosen: &[String]) -> Result<String, S
     let clients_min = if is_bank { 2 } else { workload.is_some().into() };
     scenario.config.clients = scenario.config.clients.max(clients_min);
     let timeline =
-        Timeline::begin(scenario.clone()).map_err(|why| SessionError::text(why.to_string()))?;
+        Timeline::begin(scenario.clone()).map_err(|why| SessionError::text(why.said()))?;
     let mut world = timeline.world().clone();
     let is_same = scenario.config == template.config;
     let applies = |step: &&Step| match step {
@@ -53,9 +54,13 @@ pub(super) fn from_template(source: &str, chosen: &[String]) -> Result<String, S
     for step in template.steps.iter().filter(applies) {
         let line = template.step_text(step);
         // The last node may have a role of its own, such as PBFT's client, so its actions move with it.
-        let first_replaced =
-            if line.starts_with("action ") { nodes.min(template.config.nodes - 1) } else { nodes };
-        let adapted = text::parse_steps(&scenario, &with_last_node(&line, first_replaced, nodes));
+        let first_replaced = if line.as_str().starts_with("action ") {
+            nodes.min(template.config.nodes - 1)
+        } else {
+            nodes
+        };
+        let adapted =
+            text::parse_steps(&scenario, &with_last_node(line.as_str(), first_replaced, nodes));
         for step in adapted.unwrap_or_default() {
             if let Some(after) = affordable(&world, &scenario, &step) {
                 world = after;

@@ -7,7 +7,7 @@ use crate::model::ids::{ClientId, Endpoint, NodeId};
 use crate::model::operation::{Operation, Outcome};
 use crate::model::picture::STAND_INS;
 use crate::world::World;
-use stdx::worded;
+use stdx::phrase;
 
 /// The most characters that one edit deletes and inserts.
 const EDIT_CHARS_MAX: usize = 200;
@@ -48,12 +48,12 @@ impl Session {
     pub(crate) fn edit(&mut self, node: u16, text: &str, caret: usize) -> Result<(), SessionError> {
         let (id, at_ms) = (NodeId(node), self.timeline.moment_ms());
         let refusal = |why| SessionError::new("refused", "no-edit", why);
-        let closed = || refusal(worded!("{0} cannot be edited now", id));
+        let closed = || refusal(phrase!("{0} cannot be edited now", id));
         let old =
             self.described_picture().tiles.get(id.index()).and_then(|tile| tile.editor.clone());
         let requests = requests(&old.ok_or_else(closed)?, text, caret);
         if requests.len() > EDIT_CHARS_MAX {
-            return Err(refusal(worded!(
+            return Err(refusal(phrase!(
                 "one edit changes at most {0} characters",
                 EDIT_CHARS_MAX
             )));
@@ -69,7 +69,7 @@ impl Session {
             let mut clients = (0..count).map(|offset| ClientId(((node + offset) % count) as u8));
             let client = clients.find(|client| world.check(&call(*client)).is_ok());
             let client =
-                client.ok_or_else(|| refusal(worded!("no client is free to type at {0}", id)))?;
+                client.ok_or_else(|| refusal(phrase!("no client is free to type at {0}", id)))?;
             let mut next = Some(call(client));
             // The call, the arrival of the request, and that of the reply.
             for _ in 0..3 {
@@ -80,7 +80,7 @@ impl Session {
             }
             let end = world.history().records().last().and_then(|it| it.completion.as_ref());
             if end.is_none_or(|end| end.outcome != Outcome::Done) {
-                return Err(refusal(worded!("{0} has refused this edit", id)));
+                return Err(refusal(phrase!("{0} has refused this edit", id)));
             }
         }
         Ok(actions.iter().try_for_each(|action| self.timeline.act(action))?)

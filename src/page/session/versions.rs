@@ -11,11 +11,11 @@ mod tests;
 mod verdict;
 
 use serde::Serialize;
+use stdx::{Phrase, Say};
 
 use super::Session;
 use crate::model::picture::{Cell, CellState};
 use crate::model::schedule::{Schedule, ScheduleStep, StepKind};
-use crate::model::text;
 use verdict::ScheduleVerdict;
 
 /// The figure shows the levels in groups of this size.
@@ -25,10 +25,8 @@ const LEVELS_SHOWN: usize = 6;
 #[derive(Clone, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct VersionsView {
-    #[serde(serialize_with = "text::each")]
-    titles: Vec<String>,
-    #[serde(serialize_with = "text::each")]
-    keys: Vec<String>,
+    titles: Vec<Phrase>,
+    keys: Vec<Phrase>,
     steps: Vec<DrawnStep>,
     /// The columns of the whole branch, so that nothing moves while it plays.
     columns: usize,
@@ -48,8 +46,7 @@ pub(crate) struct VersionsView {
     statements: Option<Vec<DrawnStatement>>,
     /// The family of each of `levels`.
     #[cfg_attr(test, ts(skip))]
-    #[serde(serialize_with = "text::each")]
-    families: Vec<String>,
+    families: Vec<Phrase>,
     /// The setting's value for the first of `levels`.
     #[cfg_attr(test, ts(skip))]
     #[serde(rename = "firstLevel")]
@@ -65,8 +62,7 @@ struct DrawnStatement {
     transaction: u8,
     text: String,
     /// The result, or else the value of the statement's last step.
-    #[serde(serialize_with = "text::one")]
-    result: String,
+    result: Phrase,
     /// The kind of the last step of a statement without a result, such as a wait or an abort.
     ending: Option<StepKind>,
 }
@@ -77,8 +73,7 @@ pub(crate) struct DrawnStep {
     transaction: u8,
     kind: StepKind,
     key: Option<usize>,
-    #[serde(serialize_with = "text::one")]
-    text: String,
+    text: Phrase,
     /// The transaction whose version it reads or writes.
     writer: u8,
     /// True for a read of another version than the newest.
@@ -97,8 +92,7 @@ pub(crate) struct DrawnStep {
 pub(crate) struct Stretch {
     transaction: u8,
     key: usize,
-    #[serde(serialize_with = "text::one")]
-    text: String,
+    text: Phrase,
     from: usize,
     to: Option<usize>,
     state: CellState,
@@ -126,7 +120,7 @@ impl VersionsView {
             statements.push(DrawnStatement {
                 transaction: step.transaction,
                 text,
-                result,
+                result: result.into(),
                 ending: None,
             });
         }
@@ -135,8 +129,8 @@ impl VersionsView {
 
     fn add(&mut self, step: &ScheduleStep) {
         let (transaction, kind) = (step.transaction, step.kind);
-        if !step.key.is_empty() && !self.keys.contains(&step.key) {
-            self.keys.push(step.key.clone());
+        if !step.key.is_empty() && !self.keys.iter().any(|known| *known == step.key) {
+            self.keys.push(step.key.clone().into());
         }
         let key = self.keys.iter().position(|known| *known == step.key);
         let is_column = self.statements.is_none() && transaction > 0;
@@ -144,14 +138,14 @@ impl VersionsView {
         if let Some([.., statement]) = self.statements.as_deref_mut()
             && matches!(kind, StepKind::Wait | StepKind::Commit | StepKind::Abort | StepKind::Skip)
         {
-            (statement.ending, statement.result) = (Some(kind), step.value.clone());
+            (statement.ending, statement.result) = (Some(kind), step.value.said());
         }
         let text = step.value.clone();
         let exclusive = kind == StepKind::Lock && text == "X";
         let stretch = |key, state| Stretch {
             transaction,
             key,
-            text: text.clone(),
+            text: text.clone().into(),
             from,
             to: None,
             state,
@@ -178,7 +172,7 @@ impl VersionsView {
                 transaction,
                 kind,
                 key,
-                text,
+                text: text.into(),
                 writer,
                 old,
                 column: from,
@@ -232,7 +226,7 @@ impl Session {
         view.columns = last.and_then(Result::ok).map_or(0, |it| VersionsView::of(&it).columns);
         let tested = self.tested_anomaly(&schedule);
         let (verdict, occurs) = ScheduleVerdict::with_test(&schedule.steps, tested);
-        view.classified = !["", &verdict.name].contains(&&*verdict.class);
+        view.classified = !["", verdict.name.as_str()].contains(&verdict.class.as_str());
         if let Some((setting, names)) = &schedule.levels {
             let level = self.world().config().settings[*setting] as usize;
             view.first_level =
@@ -252,7 +246,7 @@ impl Session {
             Some(title) if schedule.gauge.is_empty() => vec![
                 Cell::new(title.into(), 0, occurs),
                 Cell {
-                    note: levels::outcome(occurs).to_owned(),
+                    note: levels::outcome(occurs).into(),
                     ..Cell::new(tested.into(), 0, occurs)
                 },
             ],

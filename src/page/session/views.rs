@@ -47,8 +47,10 @@ views! {
         pace: Pace,
         /// After how many actions it opens.
         open_at: u64,
-        /// The conditions of the network.
+        /// The conditions of the network, as the scenario writes them.
         network: String,
+        /// The same in words.
+        network_text: Phrase,
         /// The workload of clients that ask by themselves, as the scenario writes it.
         workload: Option<String>,
         /// The workloads that they could have.
@@ -121,8 +123,7 @@ views! {
     /// A message in words.
     LabelView {
         /// A few characters.
-        #[serde(serialize_with = "text::one")]
-        short: String,
+        short: Phrase,
         /// Everything in it.
         #[serde(serialize_with = "text::fields")]
         fields: Vec<Field>,
@@ -153,8 +154,7 @@ views! {
     /// The entry or value of a node's latest period.
     Newest {
         /// Its text.
-        #[serde(serialize_with = "text::one")]
-        text: String,
+        text: Phrase,
         /// The term, ballot or view in which it was made.
         period: u64,
     }
@@ -163,8 +163,7 @@ views! {
         /// When.
         at_ms: u64,
         /// In one line, as [`LastView::text`] will say it.
-        #[serde(serialize_with = "text::one")]
-        text: String,
+        text: Phrase,
         /// The message that arrives.
         message: Option<u32>,
         /// The node whose timer runs out.
@@ -200,17 +199,16 @@ views! {
         /// The operation.
         text: String,
         /// The action in a few characters.
-        brief: String,
+        brief: Phrase,
     }
     /// An operation that ended.
     LastFrame {
         /// The operation.
         text: String,
         /// The action in a few characters.
-        brief: String,
+        brief: Phrase,
         /// The result; `None` where the client gave up.
-        #[serde(serialize_with = "text::optional")]
-        outcome: Option<String>,
+        outcome: Option<Phrase>,
     }
     /// The state of a rule.
     RuleState {
@@ -235,11 +233,11 @@ views! {
         /// When.
         at_ms: u64,
         /// Why.
-        #[serde(serialize_with = "text::one")]
-        why: String,
-        /// The reason with its template, for other languages.
-        #[cfg_attr(test, ts(as = "crate::model::phrase::declared::Phrase"))]
-        said: Phrase,
+        why: Phrase,
+        /// If `why` ends with the values of variables: its beginning, and those values as the source writes them.
+        state: Option<(Phrase, String)>,
+        /// The source code's own account of the violation, after the blamed nodes unless it begins with one.
+        account: Vec<Phrase>,
     }
     /// An expectation of the scenario.
     ExpectationView {
@@ -250,8 +248,7 @@ views! {
         /// True if it is met; `None` where the present moment has not reached it.
         ok: Option<bool>,
         /// The fact in its place.
-        #[serde(serialize_with = "text::optional")]
-        why: Option<String>,
+        why: Option<Phrase>,
     }
     /// Narration.
     NoteView {
@@ -284,8 +281,7 @@ views! {
         /// When it returned.
         return_ms: Option<u64>,
         /// The result.
-        #[serde(serialize_with = "text::optional")]
-        outcome: Option<String>,
+        outcome: Option<Phrase>,
         /// After how many actions the client gave up.
         gave_up_index: Option<u64>,
     }
@@ -297,8 +293,7 @@ views! {
 #[serde(rename_all = "camelCase")]
 pub struct LastView {
     /// The action in one line; empty at the beginning.
-    #[serde(serialize_with = "text::one")]
-    pub text: String,
+    pub text: Phrase,
     /// The node that acted.
     pub touched: Option<u16>,
     /// The rules that decided something.
@@ -306,11 +301,7 @@ pub struct LastView {
     /// The rules that would have, had they not been switched off.
     pub missed: Vec<&'static str>,
     /// Why an operator's command was refused.
-    #[serde(serialize_with = "text::optional")]
-    pub refused: Option<String>,
-    /// The reason with its template, for other languages.
-    #[cfg_attr(test, ts(as = "Option<crate::model::phrase::declared::Phrase>"))]
-    pub said: Option<Phrase>,
+    pub refused: Option<Phrase>,
     /// The messages sent.
     pub sent: Vec<u32>,
     /// The invariants that became false.

@@ -24,7 +24,7 @@ use crate::timeline::{BranchId, EventRecord, OpenError, Timeline};
 use crate::world::workload::WORKLOADS;
 use crate::world::{Config, kind_name};
 use stdx::meter::{self, Meter};
-use stdx::{Phrase, phrase};
+use stdx::{Phrase, Say, phrase};
 
 /// A protocol's text as it was read.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -48,7 +48,8 @@ pub struct TextProblem {
     /// The column, from one.
     pub column: u32,
     /// The problem and its remedy.
-    pub message: String,
+    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    pub message: Phrase,
 }
 
 fn define(source: Source<'_>) -> Result<Result<Definition, Fault>, SessionError> {
@@ -61,12 +62,10 @@ fn define_for(
 ) -> Result<Result<Definition, Fault>, SessionError> {
     // Seen through, the name would bring the reader of texts into the module that only asks for it.
     let defined = protocols::find(black_box(protocol)).map(|(_, entry)| {
-        entry.ready().map_err(|missing| SessionError::text(missing.to_string()))?;
-        entry
-            .define(source)
-            .ok_or_else(|| SessionError::text("no source code is read here".to_owned()))
+        entry.ready().map_err(|missing| SessionError::text(missing.said()))?;
+        entry.define(source).ok_or_else(|| SessionError::text("no source code is read here".into()))
     });
-    defined.unwrap_or_else(|| Err(SessionError::text("no source code is read here".to_owned())))
+    defined.unwrap_or_else(|| Err(SessionError::text("no source code is read here".into())))
 }
 
 /// Reads a protocol's text.
@@ -194,7 +193,7 @@ impl Session {
             self.timeline.end_narration(same);
         }
         self.timeline.seek(BranchId(0), before.timeline.cursor().index);
-        self.divergence = turn.map(|(_, words)| words.english());
+        self.divergence = turn.map(|(_, words)| words);
         Ok(DONE)
     }
 
@@ -216,7 +215,7 @@ impl Session {
             Some(action) => {
                 (timeline.world_at(branch, same).describe(&action.kind), Some(action.at_ms))
             }
-            None => ("the end".to_owned(), None),
+            None => ("the end".into(), None),
         };
         let ((before, then_ms), (now, now_ms)) =
             (told(&self.timeline, branch), told(other, BranchId(0)));
@@ -233,7 +232,7 @@ impl Session {
 }
 
 fn unopened(error: OpenError) -> SessionError {
-    SessionError::text(error.to_string())
+    SessionError::text(error.said())
 }
 
 /// True if the same happened, whatever it is called by number.
@@ -333,7 +332,7 @@ fn carried_over(old: &Scenario, definition: Definition) -> (Scenario, Option<Phr
             return (new, Some(phrase!("the loop, which only a new search can confirm.")));
         }
         let line = old.step_text(step);
-        match text::parse_steps(&new, &line) {
+        match text::parse_steps(&new, line.as_str()) {
             Ok(steps) => new.steps.extend(steps),
             Err(error) => {
                 return (new, Some(phrase!("`{0}` is impossible now: {1}.", line, error.message)));

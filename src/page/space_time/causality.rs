@@ -98,13 +98,16 @@ pub(super) fn colour_loop(SpaceTime { cycle, first, messages, bars, stamps, .. }
     let has_rivals = origins.iter().any(|it| *it != origins[0]);
     let (mut keys, mut colours) = (Vec::new(), Vec::new());
     for (message, origin) in messages.iter().zip(origins) {
-        let key =
-            if has_rivals { ColourKey::Origin(origin) } else { ColourKey::Text(&message.texts[0]) };
+        let key = if has_rivals {
+            ColourKey::Origin(origin)
+        } else {
+            ColourKey::Text(message.texts[0].as_str())
+        };
         colours.push(intern(&mut keys, key) as u64 + 1);
     }
     let caused = |step| trigger(messages, step).map(|it| colours[it]);
     for bar in bars.iter_mut().filter(|it| it.kind != BarKind::Fault) {
-        let key = ColourKey::Text(&bar.text);
+        let key = ColourKey::Text(bar.text.as_str());
         bar.colour = caused(bar.step).unwrap_or_else(|| intern(&mut keys, key) as u64 + 1);
     }
     stamps.iter_mut().for_each(|it| it.colour = caused(it.step).unwrap_or(0));

@@ -4,6 +4,7 @@ use super::model::{Bar, BarKind, Content, Heap, Relation, Stamp, Sum, Tone};
 use super::{Lasting, Log};
 use crate::model::lanes::{LaneMark, LaneMarkKind as Kind};
 use crate::model::picture::CellState;
+use stdx::Phrase;
 
 fn tone(state: CellState) -> Tone {
     match state {
@@ -27,7 +28,8 @@ pub(super) fn bars(log: &Log<'_>) -> Vec<Bar> {
             Kind::Span => BarKind::State,
             _ => return None,
         };
-        let (mut text, mut note, mut alarm) = (cell.text.clone(), cell.note.clone(), String::new());
+        let (mut text, mut note, mut alarm) =
+            (cell.text.clone(), cell.note.clone(), Phrase::default());
         let (tone, event) = (tone(cell.state), &log.events[step]);
         let is_warning = tone == Tone::Failure && kind != BarKind::Band;
         if is_warning && !event.cause.is_empty() && event.at != Some(node) {
@@ -37,7 +39,7 @@ pub(super) fn bars(log: &Log<'_>) -> Vec<Bar> {
             text = std::mem::take(&mut note);
         }
         if kind == BarKind::Round {
-            note = answers(log, lasting).unwrap_or_default();
+            note = answers(log, lasting).unwrap_or_default().into();
         }
         Some(Bar { node, slot, step, until, kind, tone, text, note, colour: cell.colour, alarm })
     };
@@ -91,8 +93,8 @@ fn content(LaneMark { cell, name, .. }: &LaneMark) -> Content {
     match cell.state {
         _ if cell.text.is_empty() => Content::Remark,
         CellState::Gone => Content::Refusal,
-        CellState::Now if cell.text.chars().nth(2).is_none() => Content::Token,
-        _ => clock(&cell.text).filter(|_| !name.is_empty()).unwrap_or(Content::Value),
+        CellState::Now if cell.text.as_str().chars().nth(2).is_none() => Content::Token,
+        _ => clock(cell.text.as_str()).filter(|_| !name.is_empty()).unwrap_or(Content::Value),
     }
 }
 

@@ -1,23 +1,15 @@
 //! Follows each message from its sending to its end, and decides which part it plays.
 
-use stdx::wording;
+use stdx::Phrase;
 
 use super::intern;
 use super::model::{Bar, BarKind, Content, Message, NEVER, Role, SpaceTime, Stamp, Tone};
 use crate::model::ids::Endpoint;
 use crate::model::lanes::LaneEvent;
 
-/// A text, and its beginning up to a separator. The template is cut too, so that both can be translated.
-pub(super) fn alternatives(text: &str, separator: &str) -> Vec<String> {
-    let mut texts = vec![text.to_owned()];
-    if let Some((head, _)) = text.split_once(separator) {
-        let parts = wording::of(text);
-        texts.push(match parts.first().and_then(|it| it.split_once(separator)) {
-            Some((template, _)) => wording::filled(template, parts[1..].to_vec()),
-            None => head.to_owned(),
-        });
-    }
-    texts
+/// A text, and its beginning up to a separator.
+pub(super) fn alternatives(text: &Phrase, separator: &str) -> Vec<Phrase> {
+    std::iter::once(text.clone()).chain(text.before(separator)).collect()
 }
 
 /// In a counterexample every message needs a label, so its kind alone is an alternative.
@@ -48,7 +40,7 @@ pub(super) fn follow(events: &[LaneEvent], is_counterexample: bool) -> Vec<Messa
             } else {
                 vec![arrow.text.clone()]
             },
-            wording: intern(&mut wordings, &*arrow.text),
+            wording: intern(&mut wordings, &arrow.text),
             colour: arrow.period,
             role: arrow.is_main.map_or(Role::Usual, |it| if it { Role::Main } else { Role::Minor }),
             is_forged: arrow.is_forged,

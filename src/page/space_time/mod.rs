@@ -13,6 +13,7 @@ use super::session::Session;
 use crate::model::ids::NodeId;
 use crate::model::lanes::{LaneEvent, LaneMark, LaneMarkKind};
 use model::{NEVER, SpaceTime, Step, Update};
+use stdx::Phrase;
 
 /// The events that have been replayed, and the diagram that was last derived from them.
 #[derive(Clone, Debug, Default)]
@@ -128,10 +129,11 @@ fn intern<T: PartialEq>(known: &mut Vec<T>, value: T) -> usize {
     })
 }
 
-fn cause(event: &LaneEvent) -> String {
-    let spaced = || event.cause.bytes().map(|it| if b"-_".contains(&it) { b' ' } else { it });
-    let is_repeated = event.sent.iter().any(|it| it.text.bytes().eq(spaced()));
-    if is_repeated { String::new() } else { event.cause.clone() }
+fn cause(event: &LaneEvent) -> Phrase {
+    let spaced =
+        || event.cause.as_str().bytes().map(|it| if b"-_".contains(&it) { b' ' } else { it });
+    let is_repeated = event.sent.iter().any(|it| it.text.as_str().bytes().eq(spaced()));
+    if is_repeated { Phrase::default() } else { event.cause.clone() }
 }
 
 fn lasting(events: &[LaneEvent]) -> Vec<Lasting<'_>> {

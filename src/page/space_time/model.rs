@@ -1,8 +1,7 @@
 //! The meaning of a space-time diagram at one step, without pixels. Steps count from the first one shown.
 
 use serde::Serialize;
-
-use crate::model::text;
+use stdx::Phrase;
 
 /// The end of a message or a bar that outlasts the steps shown. It is greater than every step.
 pub const NEVER: usize = 1 << 20;
@@ -49,8 +48,7 @@ for_the_page! {
         /// The node or client that acts.
         pub lane: Option<u16>,
         /// The name of the timer or command, unless a message of the step has the same label.
-        #[serde(serialize_with = "text::one")]
-        pub cause: String,
+        pub cause: Phrase,
         pub is_command: bool,
         pub is_violation: bool,
         /// True if a link is cut after the step.
@@ -65,8 +63,7 @@ for_the_page! {
         /// The step of its delivery or loss; beyond the last step if neither is shown.
         pub ended: usize,
         /// The alternatives for its label, longest first.
-        #[serde(serialize_with = "text::each")]
-        pub texts: Vec<String>,
+        pub texts: Vec<Phrase>,
         /// Messages with equal labels share this number.
         pub wording: usize,
         pub colour: u64,
@@ -138,14 +135,11 @@ for_the_page! {
         pub until: usize,
         pub kind: BarKind,
         pub tone: Tone,
-        #[serde(serialize_with = "text::one")]
-        pub text: String,
-        #[serde(serialize_with = "text::one")]
-        pub note: String,
+        pub text: Phrase,
+        pub note: Phrase,
         pub colour: u64,
         /// The title of a line across all lanes, if a timer or command at another node made the state wrong.
-        #[serde(serialize_with = "text::one")]
-        pub alarm: String,
+        pub alarm: Phrase,
     }
 
     #[derive(Copy)]
@@ -167,12 +161,9 @@ for_the_page! {
         pub step: usize,
         pub content: Content,
         pub tone: Tone,
-        #[serde(serialize_with = "text::one")]
-        pub name: String,
-        #[serde(serialize_with = "text::one")]
-        pub text: String,
-        #[serde(serialize_with = "text::one")]
-        pub note: String,
+        pub name: Phrase,
+        pub text: Phrase,
+        pub note: Phrase,
         /// True if an earlier stamp has the same note; along phases, one in the same column.
         pub repeats_note: bool,
         pub colour: u64,
@@ -220,18 +211,15 @@ for_the_page! {
 
     /// The amounts that a snapshot has counted.
     pub(crate) struct Sum {
-        #[serde(serialize_with = "text::one")]
-        pub name: String,
+        pub name: Phrase,
         pub heaps: Vec<Heap>,
         pub total: u64,
-        #[serde(serialize_with = "text::one")]
-        pub verdict: String,
+        pub verdict: Phrase,
         pub tone: Tone,
     }
 
     pub(crate) struct Heap {
-        #[serde(serialize_with = "text::one")]
-        pub name: String,
+        pub name: Phrase,
         pub amount: Option<u64>,
         pub is_highlighted: bool,
     }
@@ -240,8 +228,7 @@ for_the_page! {
         /// In causal order. A phase that recurs has several columns.
         pub columns: Vec<Column>,
         /// The title of a last column for the nodes' outcomes; empty without one.
-        #[serde(serialize_with = "text::one")]
-        pub outcome: String,
+        pub outcome: Phrase,
         /// The indices of the stamps in that column.
         pub outcomes: Vec<usize>,
         /// True if there are so many messages that the columns sum up their stamps.
@@ -249,13 +236,11 @@ for_the_page! {
     }
 
     pub(crate) struct Column {
-        #[serde(serialize_with = "text::one")]
-        pub name: String,
+        pub name: Phrase,
         /// Columns with equal names share this number, which counts from 0.
         pub group: usize,
         /// The alternatives for the remark below the name, longest first.
-        #[serde(serialize_with = "text::each")]
-        pub remarks: Vec<String>,
+        pub remarks: Vec<Phrase>,
         /// The size of the largest quorum; 0 without tallies.
         pub need: u64,
         pub tallies: Vec<Tally>,
@@ -272,10 +257,8 @@ for_the_page! {
         pub voters: Vec<u64>,
         pub need: u64,
         /// Empty until the quorum is complete.
-        #[serde(serialize_with = "text::one")]
-        pub outcome: String,
+        pub outcome: Phrase,
         /// The value voted for, if nodes count votes for different values.
-        #[serde(serialize_with = "text::one")]
-        pub value: String,
+        pub value: Phrase,
     }
 }

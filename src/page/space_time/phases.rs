@@ -5,6 +5,7 @@ use super::model::{Column, Content, Message, Phases, Role, SpaceTime, Stamp, Ste
 use super::{Log, intern};
 use crate::model::lanes::LaneMarkKind as Kind;
 use crate::model::picture::Cell;
+use stdx::Phrase;
 
 /// With more messages than this, columns sum up their stamps, unless the figure is about quorums.
 const MESH: usize = 40;
@@ -19,21 +20,21 @@ pub(super) fn arrange(log: &Log<'_>, diagram: &mut SpaceTime) -> Option<Phases> 
     phases.first()?;
     let (mut names, mut columns) = (Vec::new(), Vec::new());
     let mut headings: Vec<_> =
-        assign_columns(steps, messages, &phases).iter().map(|it| (it.at, &*it.text)).collect();
+        assign_columns(steps, messages, &phases).iter().map(|it| (it.at, &it.text)).collect();
     add_awaited(log, messages, &mut headings);
     for (index, &(_, name)) in headings.iter().enumerate() {
         let mut notes = Vec::new();
         for (message, phase) in messages.iter().zip(&phases) {
             if message.column == index && message.sent <= log.now && !phase.note.is_empty() {
-                intern(&mut notes, &*phase.note);
+                intern(&mut notes, &phase.note);
             }
         }
         let remarks = match notes[..] {
             [note] => alternatives(note, ", "),
-            _ => vec![notes.join(" · ")],
+            _ => vec![Phrase::join(notes.into_iter().cloned().collect(), " · ")],
         };
         let group = intern(&mut names, name);
-        columns.push(Column { name: name.to_owned(), group, remarks, ..Column::default() });
+        columns.push(Column { name: name.clone(), group, remarks, ..Column::default() });
     }
     add_tallies(log, messages, &headings, &mut columns);
     if stamps.iter().all(|it| !it.name.is_empty()) {
@@ -52,9 +53,12 @@ pub(super) fn arrange(log: &Log<'_>, diagram: &mut SpaceTime) -> Option<Phases> 
         let column = &columns[message.column];
         (message.role, message.is_implied) =
             (role(log, message, column, stamps, &honest), !message.is_forged);
-        let rest = message.texts[0].strip_prefix(&*column.name).and_then(|it| it.strip_prefix(' '));
+        let rest = message.texts[0]
+            .as_str()
+            .strip_prefix(column.name.as_str())
+            .and_then(|it| it.strip_prefix(' '));
         if let Some(rest) = rest {
-            message.texts = vec![rest.to_owned()];
+            message.texts = vec![message.texts[0].part(rest)];
         }
     }
     Some(Phases { columns, outcome: outcome.cloned().unwrap_or_default(), outcomes, is_mesh })
@@ -122,7 +126,7 @@ fn assign_columns<'a>(
 }
 
 /// The number and the name of a column's phase.
-type Heading<'a> = (u64, &'a str);
+type Heading<'a> = (u64, &'a Phrase);
 
 /// A phase that a tally names has a column before its first message, after the phase of the previous number.
 fn add_awaited<'a>(log: &'a Log<'_>, messages: &mut [Message], headings: &mut Vec<Heading<'a>>) {
@@ -166,7 +170,10 @@ fn omit_sole_value(columns: &mut [Column]) {
     let mut values = tallies.map(|it| &it.value).filter(|it| !it.is_empty());
     let first = values.next();
     if values.all(|it| Some(it) == first) {
-        columns.iter_mut().flat_map(|it| &mut it.tallies).for_each(|it| it.value.clear());
+        columns
+            .iter_mut()
+            .flat_map(|it| &mut it.tallies)
+            .for_each(|it| it.value = Phrase::default());
     }
 }
 
@@ -214,7 +221,7 @@ fn split(indices: &[usize], stamps: &[Stamp]) -> Vec<usize> {
         if stamp.note != stamps[indices[0]].note {
             return Vec::new();
         }
-        let value = intern(&mut values, &*stamp.text);
+        let value = intern(&mut values, &stamp.text);
         counts.resize(values.len(), 0);
         counts[value] += 1;
     }

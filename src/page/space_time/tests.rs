@@ -26,7 +26,7 @@ fn links(id: &str, step: Option<u64>, role: Role) -> Vec<(u16, u16)> {
 
 fn column_names(diagram: &SpaceTime) -> String {
     let columns = &diagram.phases.as_ref().unwrap().columns;
-    columns.iter().map(|it| &*it.name).collect::<Vec<_>>().join(", ")
+    columns.iter().map(|it| it.name.as_str()).collect::<Vec<_>>().join(", ")
 }
 
 #[test]
@@ -150,8 +150,11 @@ show(arrange="lanes", band="stored")
 #[test]
 fn a_band_keeps_its_value_beside_its_warning() {
     let diagram = copied_register("action n4 write\ndeliver n4->n2 Store");
-    let bands: Vec<_> =
-        diagram.bars.iter().map(|it| (it.node, it.step, &*it.text, &*it.note)).collect();
+    let bands: Vec<_> = diagram
+        .bars
+        .iter()
+        .map(|it| (it.node, it.step, it.text.as_str(), it.note.as_str()))
+        .collect();
     assert_eq!(bands, [(0, 0, "x = 1", ""), (1, 0, "x = 1", ""), (1, 2, "x = 2", "stale")]);
     assert!(diagram.bars.iter().all(|it| it.kind == model::BarKind::Band));
 }

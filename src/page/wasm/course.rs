@@ -1,5 +1,6 @@
 //! The door to the course: chapters, goals, tasks, hints, questions, reasons and surveys.
 
+use stdx::Say;
 use stdx::conclusion::{Conclusion, Findings};
 use wasm_bindgen::prelude::*;
 
@@ -17,7 +18,7 @@ use crate::scenario::{TextError, text};
 pub fn course_chapter(text: &str) -> Result<JsValue, JsValue> {
     match course::parse(text) {
         Ok(chapter) => plain(&chapter),
-        Err(error) => Err(thrown(SessionError::text(error.to_string()))),
+        Err(error) => Err(thrown(SessionError::text(error.said()))),
     }
 }
 
@@ -60,7 +61,7 @@ pub fn requirement_request(source: &str, index: usize) -> Result<String, JsValue
     let task = course::assignment::read(source).map_err(misread)?;
     let request = task.requirements.get(index).map(|requirement| task.request(requirement));
     request.ok_or_else(|| {
-        thrown(SessionError::request(format!("the task has no requirement {index}")))
+        thrown(SessionError::request(format!("the task has no requirement {index}").into()))
     })
 }
 

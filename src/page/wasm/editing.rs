@@ -1,5 +1,6 @@
 //! Bindings for editing a run and exporting it: title, notes, setup, Mermaid and JSON.
 
+use stdx::Phrase;
 use wasm_bindgen::prelude::*;
 
 use super::{Playground, plain, thrown};
@@ -56,15 +57,15 @@ impl Playground {
         described(text, Fields(fields)).map_err(thrown)
     }
 
-    /// The English notes of the Mermaid diagram, for a caller that translates them.
+    /// The notes of the Mermaid diagram, for a caller that translates them.
     #[wasm_bindgen(js_name = mermaidNotes, unchecked_return_type = "string[]")]
     pub fn mermaid_notes(&self) -> Result<JsValue, JsValue> {
         let (timeline, mut notes) = (self.session.timeline(), Vec::new());
         timeline.mermaid(timeline.cursor().branch, &mut |note| {
             notes.push(note.clone());
-            note
+            note.to_string()
         });
-        super::texts::each(&notes)
+        super::plain(&notes)
     }
 
     /// The present branch as a Mermaid sequence diagram. `notes` replaces those of `mermaidNotes`, with NUL
@@ -72,7 +73,7 @@ impl Playground {
     pub fn mermaid(&self, notes: Option<String>) -> String {
         let timeline = self.session.timeline();
         let mut notes = notes.iter().flat_map(|notes| notes.split('\0'));
-        let translate = &mut |english| notes.next().map_or(english, str::to_owned);
+        let translate = &mut |note: Phrase| notes.next().unwrap_or(note.as_str()).to_owned();
         timeline.mermaid(timeline.cursor().branch, translate).join("\n") + "\n"
     }
 

@@ -1,9 +1,10 @@
 //! The door to the explorer: what may be asked of a search, the search itself, and what an action would
 //! lead to.
 
+use stdx::{Phrase, Say};
 use wasm_bindgen::prelude::*;
 
-use super::{Playground, plain, thrown};
+use super::{Playground, optional, plain, thrown};
 use crate::course::assignment::{self, Grade};
 use crate::explore::{self, Caption, Exploration};
 use crate::page::fields::Fields;
@@ -116,9 +117,9 @@ impl Explorer {
     /// A search from where the steps of a scenario end, for what the request's lines say.
     #[wasm_bindgen(js_name = fromText)]
     pub fn from_text(text: &str, request: &str) -> Result<Explorer, JsValue> {
-        let wrong = |error: String| thrown(SessionError::text(error));
+        let wrong = |error: Phrase| thrown(SessionError::text(error));
         let scenario = crate::scenario::text::parse(text);
-        let scenario = scenario.map_err(|error| wrong(error.to_string()))?;
+        let scenario = scenario.map_err(|error| wrong(error.said()))?;
         let exploration = explore::open(&scenario, request).map_err(wrong)?;
         Ok(Explorer { exploration })
     }
@@ -145,8 +146,9 @@ impl Explorer {
     }
 
     /// Why `grade` is undecided although the search is complete.
-    pub fn doubt(&self, is_goal: bool) -> Option<String> {
-        Grade::of(&*self.exploration, is_goal).1
+    #[wasm_bindgen(unchecked_return_type = "string | undefined")]
+    pub fn doubt(&self, is_goal: bool) -> Result<JsValue, JsValue> {
+        optional(Grade::of(&*self.exploration, is_goal).1.as_ref())
     }
 
     /// The verdict with its reasons, as the field `conclusion` of the command line's JSON. With `is_goal`,
@@ -193,7 +195,7 @@ impl Explorer {
         title: Option<String>,
         note: Option<String>,
     ) -> Result<JsValue, JsValue> {
-        let wrong = |error: String| thrown(SessionError::text(error));
+        let wrong = |error: Phrase| thrown(SessionError::text(error));
         let Some(run) = self.exploration.run().map_err(wrong)? else { return Ok(JsValue::NULL) };
         let scenario = self.exploration.scenario();
         let language = if language.as_deref() == Some("zh") { Language::Zh } else { Language::En };

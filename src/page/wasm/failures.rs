@@ -3,7 +3,7 @@
 
 use std::cell::RefCell;
 
-use stdx::Phrase;
+use stdx::{Phrase, Say};
 use wasm_bindgen::prelude::*;
 
 use super::{plain, thrown};
@@ -21,8 +21,8 @@ thread_local! {
         const { RefCell::new(Err(Phrase::Plain(String::new()))) };
 }
 
-fn refused(message: impl ToString) -> JsValue {
-    thrown(SessionError::text(message.to_string()))
+fn refused(message: impl Say) -> JsValue {
+    thrown(SessionError::text(message.said()))
 }
 
 /// Answers the field `request`; www/features/failures/computation.js has the types of the answers.
@@ -44,10 +44,10 @@ pub fn failures_answer(fields: &str, text: &str) -> Result<JsValue, JsValue> {
     EXPERIMENT.with_borrow_mut(|slot| {
         if fields.get("request") == "scenario" {
             let number = |name| fields.get(name).parse().unwrap_or(u32::MAX);
-            let experiment = slot.as_ref().map_err(|why| refused(why.english()))?;
+            let experiment = slot.as_ref().map_err(refused)?;
             let run =
                 experiment.scenario(number("row") as usize, number("seed"), &fields.all("chinese"));
-            return plain(&print(&run.map_err(|why| refused(why.english()))?));
+            return plain(&print(&run.map_err(refused)?));
         }
         if fields.get("request") == "advance"
             && let Ok(Err(why)) = slot.as_mut().map(advance)

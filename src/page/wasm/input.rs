@@ -34,7 +34,8 @@ pub fn repaired_address(address: &str) -> String {
 }
 
 /// The notes on the round trips of a scenario's text that are rounded.
-#[wasm_bindgen(js_name = roundingNotes)]
-pub fn rounding_notes(text: &str) -> Vec<String> {
-    crate::scenario::sites::rounding_notes(text).into_iter().map(|(_, note)| note).collect()
+#[wasm_bindgen(js_name = roundingNotes, unchecked_return_type = "string[]")]
+pub fn rounding_notes(text: &str) -> Result<JsValue, JsValue> {
+    let notes = crate::scenario::sites::rounding_notes(text);
+    super::plain(&Vec::from_iter(notes.iter().map(|(_, note)| note)))
 }

@@ -1,6 +1,7 @@
 //! The door to the judge of recorded histories.
 
 use consistency::{Limits, Model, formats, judge, report};
+use stdx::{Phrase, Say};
 use wasm_bindgen::prelude::*;
 
 use super::{count, plain, thrown};
@@ -20,7 +21,7 @@ pub fn judge_history(
     object: Option<String>,
     guarantee: Option<String>,
 ) -> Result<JsValue, JsValue> {
-    let wrong = |error: String| thrown(SessionError::text(error));
+    let wrong = |error: Phrase| thrown(SessionError::text(error));
     let verdict = report::judged(
         text,
         format.as_deref(),
@@ -37,7 +38,7 @@ pub fn judge_history(
 #[wasm_bindgen(js_name = benchmarkHistory)]
 pub fn benchmark_history(text: &str, rounds: u32) -> Result<Option<bool>, JsValue> {
     let recorded = formats::read(text, None, None)
-        .map_err(|error| thrown(SessionError::text(error.to_string())))?;
+        .map_err(|error| thrown(SessionError::text(error.said())))?;
     let mut holds = None;
     for _ in 0..rounds {
         let limits = Limits::default();
@@ -144,6 +145,5 @@ impl Judging {
 
 /// Asks for this part if the scenario has an expectation about its history.
 pub(super) fn require_checker(scenario: &Scenario) -> Result<(), JsValue> {
-    expect::require_checker(&scenario.steps)
-        .map_err(|why| thrown(SessionError::text(why.to_owned())))
+    expect::require_checker(&scenario.steps).map_err(|why| thrown(SessionError::text(why.into())))
 }

@@ -2,7 +2,7 @@
 
 use wasm_bindgen::prelude::*;
 
-use super::{Playground, count, thrown};
+use super::{Playground, count, optional, thrown};
 use crate::page::session::Session;
 
 #[wasm_bindgen]
@@ -47,7 +47,8 @@ impl Playground {
     }
 
     /// The bound on work or memory at which the run cannot go on from the present moment, in words.
-    pub fn limit(&self) -> Option<String> {
-        self.session.limit()
+    #[wasm_bindgen(unchecked_return_type = "string | undefined")]
+    pub fn limit(&self) -> Result<JsValue, JsValue> {
+        optional(self.session.limit().as_ref())
     }
 }

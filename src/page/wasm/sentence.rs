@@ -51,6 +51,6 @@ impl Playground {
     /// The action that comes next, in a few words.
     #[wasm_bindgen(js_name = nextClause, skip_typescript)]
     pub fn next_clause(&self) -> Result<JsValue, JsValue> {
-        super::texts::phrase(&self.session.upcoming())
+        super::plain(&self.session.upcoming())
     }
 }

@@ -1,40 +1,15 @@
 //! The calls of the page's translator.
 
-use stdx::Phrase;
 use wasm_bindgen::prelude::*;
 
 use super::{Playground, plain};
-use crate::model::text;
-
-/// The template of a text that the core has said, followed by its values; empty if it has none.
-#[wasm_bindgen(js_name = wordingOf)]
-pub fn wording_of(english: &str) -> Vec<String> {
-    let parts = stdx::wording::of(english);
-    // Callers ask again for each value, and a key is its own value.
-    if parts.first().is_some_and(|template| template == text::KEY) { Vec::new() } else { parts }
-}
-
-/// An answer that is a list of texts for people.
-pub(super) fn each(texts: &[String]) -> Result<JsValue, JsValue> {
-    Ok(text::each(texts, &serde_wasm_bindgen::Serializer::json_compatible())?)
-}
-
-/// An answer that is a text for people.
-pub(super) fn one(english: &str) -> Result<JsValue, JsValue> {
-    plain(&text::Text::new(english))
-}
-
-/// Like [`one`], for a text that no released type holds.
-pub(super) fn phrase(phrase: &Phrase) -> Result<JsValue, JsValue> {
-    Ok(text::phrase(phrase, &serde_wasm_bindgen::Serializer::json_compatible())?)
-}
 
 #[wasm_bindgen]
 impl Playground {
-    /// Chooses between phrases and English strings for the texts in all later answers.
-    #[wasm_bindgen(js_name = answerInPhrases, skip_typescript)]
-    pub fn answer_in_phrases(as_phrases: bool) {
-        text::serialise_as_phrases(as_phrases);
+    /// Chooses between phrases and English strings for the texts in all later answers. Returns the former choice.
+    #[wasm_bindgen(js_name = answerInPhrases)]
+    pub fn answer_in_phrases(as_phrases: bool) -> bool {
+        stdx::serialise_with_parts(as_phrases)
     }
 
     /// The keys, values and site names that no earlier call has returned.

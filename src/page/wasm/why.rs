@@ -4,7 +4,7 @@
 use std::cell::RefCell;
 
 use stdx::conclusion::Conclusion;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 use wasm_bindgen::prelude::*;
 
 use super::{Playground, plain, thrown};
@@ -25,8 +25,8 @@ pub fn tracer_loaded() {
     why::cause::code::provide();
 }
 
-fn refused(message: impl ToString) -> JsValue {
-    thrown(SessionError::text(message.to_string()))
+fn refused(message: impl Say) -> JsValue {
+    thrown(SessionError::text(message.said()))
 }
 
 fn number(fields: Fields<'_>, name: &str) -> Option<u32> {
@@ -76,7 +76,7 @@ fn failure(timeline: &Timeline) -> Option<Conclusion> {
         Some(unmet) => Some(
             Conclusion::violated(
                 "expectation",
-                worded!("“{0}” is false at step {1}.", unmet.text, unmet.index),
+                phrase!("“{0}” is false at step {1}.", unmet.text, unmet.index),
             )
             .with_summary("The run does not meet its expectations."),
         ),
@@ -101,12 +101,12 @@ fn answer(analysis: &mut Analysis, fields: Fields<'_>) -> Result<JsValue, JsValu
         (request @ ("picture" | "diagram"), Some(report)) => {
             let (english, translated) = (fields.all("english"), fields.all("translated"));
             let untranslated = RefCell::new(Vec::new());
-            let translate = |text: &str| {
-                let known = english.iter().zip(&translated).find(|pair| *pair.0 == text);
+            let translate = |text: &Phrase| {
+                let known = english.iter().zip(&translated).find(|pair| text == *pair.0);
                 if known.is_none() {
-                    untranslated.borrow_mut().push(text.to_owned());
+                    untranslated.borrow_mut().push(text.clone());
                 }
-                known.map_or(text, |pair| pair.1).to_owned()
+                known.map_or(text.as_str(), |pair| pair.1).to_owned()
             };
             let events = analysis.events(run);
             if request == "diagram" {

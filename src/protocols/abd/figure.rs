@@ -9,7 +9,7 @@ use crate::model::picture::{Arrangement, Cell, CellState, NodePicture, Picture, 
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::copies::{self, Round};
 use crate::protocols::parts;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 type Seen<'a> = Observation<'a, Abd>;
 
@@ -18,13 +18,13 @@ pub fn node_picture(local: &LocalState<'_, Abd>) -> NodePicture {
         None => NodePicture::new("replica", local.node.map_or("", |_| "keeps a copy")),
         Some(round) => {
             let verb = if round.operation.is_read() { "reads" } else { "writes" };
-            NodePicture::new("replica", &worded!("{0} {1}", verb, round.operation.key()))
+            NodePicture::new("replica", Phrase::field(&verb, &round.operation.key()))
                 .with_tally(round.tally())
         }
     };
     for (index, (key, version)) in (1..).zip(&local.disk.registers) {
         let value = StoredValue::new(index, key, &version.value, version.tag.counter);
-        picture.values.push(StoredValue { note: worded!("tag {0}", version.tag), ..value });
+        picture.values.push(StoredValue { note: phrase!("tag {0}", version.tag), ..value });
     }
     picture
 }
@@ -46,18 +46,18 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     }
     for id in in_both_quorums(&rounds).unwrap_or_default().iter() {
         let tile = &mut figure.tiles[id.index()];
-        (tile.activity, tile.colour) = (Some("in both quorums".to_owned()), 3);
+        (tile.activity, tile.colour) = (Some("in both quorums".into()), 3);
     }
     figure.summary = match keys.iter().find(|(_, nodes)| !nodes.is_empty()) {
         Some((key, nodes)) => {
-            worded!(
+            phrase!(
                 "{0} of {1|replica holds|replicas hold} the latest {2}.",
                 nodes.len(),
                 seen.node_count(),
                 key
             )
         }
-        None => "No replica holds a value.".to_owned(),
+        None => "No replica holds a value.".into(),
     };
     figure
 }
@@ -79,7 +79,7 @@ fn round_marks(seen: &Seen<'_>, id: NodeId) -> Vec<LaneMark> {
             numbers,
             ..LaneMark::new(kind, id.0, round.number.into(), cell)
         };
-        let bar = Cell::new(name.to_owned(), colour, CellState::Settled);
+        let bar = Cell::new(name.into(), colour, CellState::Settled);
         marks.push(mark(LaneMarkKind::Span, bar, vec![round.needed.into()]));
         let tally = Cell { to: round.needed.into(), ..Cell::default() };
         let voters = round.answered_by.iter().map(|it| it.0.into()).collect();
@@ -96,7 +96,7 @@ pub fn lane_additions(seen: &Seen<'_>) -> LaneAdditions {
         let earlier = before.as_ref().map(|it| round_marks(it, id)).unwrap_or_default();
         for bar in earlier.iter().filter(|it| it.kind == LaneMarkKind::Span) {
             if now.iter().all(|it| it.slot != bar.slot) {
-                let end = Cell::new(String::new(), 0, CellState::Missing);
+                let end = Cell::new(Phrase::default(), 0, CellState::Missing);
                 marks.push(LaneMark::new(LaneMarkKind::Span, id.0, bar.slot, end));
             }
         }
@@ -105,9 +105,12 @@ pub fn lane_additions(seen: &Seen<'_>) -> LaneAdditions {
         if let Some((key, own)) =
             seen.disk(id).registers.iter().find(|(key, own)| held(key) != Some(own.tag))
         {
-            let cell =
-                Cell::new(format!("{key} = {}", own.value), own.tag.counter, CellState::Settled);
-            let note = worded!("tag {0}", own.tag);
+            let cell = Cell::new(
+                format!("{key} = {}", own.value).into(),
+                own.tag.counter,
+                CellState::Settled,
+            );
+            let note = phrase!("tag {0}", own.tag);
             marks.push(LaneMark::new(LaneMarkKind::Stamp, id.0, 0, Cell { note, ..cell }));
         }
     }

@@ -4,7 +4,7 @@ use super::state::{Known, Round, Version};
 use crate::model::operation::Text;
 use crate::model::view::{Field, MessageLabel};
 use crate::protocol::{MessageKind, Tone};
-use stdx::worded;
+use stdx::phrase;
 
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -76,12 +76,12 @@ impl Message {
     pub fn label(&self) -> MessageLabel {
         let (short, fields) = match self {
             Message::Query { round, key, .. } => {
-                (worded!("{0}?", key), vec![Field::new("register", key), round_field(*round)])
+                (phrase!("{0}?", key), vec![Field::new("register", key), round_field(*round)])
             }
             Message::QueryReply { round, version, known } => {
                 let (short, mut fields) = match version {
-                    None => ("none".to_owned(), vec![Field::new("tag", "none")]),
-                    Some(version) => (worded!("tag {0}", version.tag), version_fields(version)),
+                    None => ("none".into(), vec![Field::new("tag", "none")]),
+                    Some(version) => (phrase!("tag {0}", version.tag), version_fields(version)),
                 };
                 if let Some(known) = known {
                     fields.push(Field::new("session's last put", known.tag));
@@ -93,9 +93,9 @@ impl Message {
                 let mut fields = vec![Field::new("register", key)];
                 fields.extend(version_fields(version));
                 fields.push(round_field(*round));
-                (format!("{key}={} {}", version.value, version.tag), fields)
+                (format!("{key}={} {}", version.value, version.tag).into(), fields)
             }
-            Message::StoreReply { round } => ("stored".to_owned(), vec![round_field(*round)]),
+            Message::StoreReply { round } => ("stored".into(), vec![round_field(*round)]),
         };
         MessageLabel { short, fields }
     }
@@ -106,5 +106,5 @@ fn version_fields(version: &Version) -> Vec<Field> {
 }
 
 fn round_field(round: Round) -> Field {
-    Field::new("round", worded!("{0} since start {1}", round.number, round.start))
+    Field::new("round", phrase!("{0} since start {1}", round.number, round.start))
 }

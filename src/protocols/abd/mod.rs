@@ -267,7 +267,7 @@ impl Protocol for Abd {
         Tolerance::asynchronous(fault)
     }
 
-    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<String> {
+    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<Phrase> {
         rules::refuses(nodes, settings)
     }
 
@@ -276,7 +276,7 @@ impl Protocol for Abd {
     }
 
     /// `3.n1:x=old …`: for each key a tag and a value.
-    fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Disk, String> {
+    fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Disk, Phrase> {
         const FORM: &str = "COUNTER.NODE:KEY=VALUE …, such as 3.n1:x=old";
         let mut disk = Disk::default();
         for word in words {

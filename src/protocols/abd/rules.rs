@@ -6,7 +6,7 @@ use crate::model::ids::RuleSet;
 use crate::model::view::{self, Formula};
 use crate::protocol::sheet_macros::{rules, settings};
 use crate::protocol::{Context, SettingRange};
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 rules! {
     0 READ_WRITE_BACK "read-write-back" "Attiya, Bar-Noy & Dolev 1995; Lynch & Shvartsman 1997"
@@ -110,7 +110,7 @@ impl Quorum {
 }
 
 /// A quorum that no cluster of this size has.
-pub fn refuses(nodes: u16, settings: &[u32]) -> Option<String> {
+pub fn refuses(nodes: u16, settings: &[u32]) -> Option<Phrase> {
     [READ_QUORUM, WRITE_QUORUM]
         .into_iter()
         .map(usize::from)
@@ -130,16 +130,16 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
         nodes,
         quorums.map(|(name, size)| view::Quorum { name, size }),
         |shared| match shared {
-            Some(1) => "Every query asks at least one node that has the last store.".to_owned(),
+            Some(1) => "Every query asks at least one node that has the last store.".into(),
             Some(least) => {
-                worded!(
+                phrase!(
                     "Every query asks at least {0|node that has|nodes that have} the last store.",
                     least
                 )
             }
             None => "A query can miss the last store, and a read be stale. While the rule \
                      majority-quorums is on, majorities are used instead."
-                .to_owned(),
+                .into(),
         },
     );
     vec![meet, Formula::nodes_down(nodes, read.max(write))]

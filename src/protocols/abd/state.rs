@@ -34,6 +34,8 @@ impl fmt::Display for Tag {
     }
 }
 
+stdx::said_as_printed!(Tag);
+
 /// A client's put: its session and its number there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Put {

@@ -2,7 +2,7 @@
 
 use super::state::{Disk, Node, Operation, Phase};
 use crate::model::view::{Field, NodeView, Shape};
-use stdx::worded;
+use stdx::phrase;
 
 /// The most registers that stand in the node itself.
 const BADGES_MAX: usize = 1;
@@ -24,7 +24,7 @@ pub fn node_view(node: &Node) -> NodeView {
     if let Some(answered) = &node.answered {
         let tag = answered.version.as_ref().map_or("none".to_owned(), |it| it.tag.to_string());
         let words =
-            worded!("{0}: {1} (tag {2})", answered.request.operation, answered.outcome, tag);
+            phrase!("{0}: {1} (tag {2})", answered.request.operation, answered.outcome, tag);
         view.volatile.push(Field::new("last answer", words));
     }
     view
@@ -37,17 +37,17 @@ pub fn disk_view(disk: &Disk) -> NodeView {
 
 fn disk_fields(disk: &Disk) -> NodeView {
     let badge = |(key, version): (&crate::model::operation::Text, &super::Version)| {
-        format!("{key}={} {}", version.value, version.tag)
+        format!("{key}={} {}", version.value, version.tag).into()
     };
     let mut durable = vec![Field::new("starts", disk.starts)];
     durable.extend(
         (disk.registers.iter())
-            .map(|(key, version)| Field::new(worded!("tag of {0}", key), version.tag)),
+            .map(|(key, version)| Field::new(phrase!("tag of {0}", key), version.tag)),
     );
     durable.extend(disk.puts.iter().map(|(session, known)| {
         Field::new(
-            worded!("session {0}", session),
-            worded!("put {0} has tag {1}", known.sequence, known.tag),
+            phrase!("session {0}", session),
+            phrase!("put {0} has tag {1}", known.sequence, known.tag),
         )
     }));
     NodeView {
@@ -63,14 +63,14 @@ fn disk_fields(disk: &Disk) -> NodeView {
 
 fn operation_field(operation: &Operation) -> Field {
     let phase = match &operation.phase {
-        Phase::Query { highest: None, .. } => "queries, no tag yet".to_owned(),
+        Phase::Query { highest: None, .. } => "queries, no tag yet".into(),
         Phase::Query { highest: Some(highest), .. } => {
-            worded!("queries, highest tag {0}", highest.tag)
+            phrase!("queries, highest tag {0}", highest.tag)
         }
-        Phase::Store { version, .. } => worded!("stores tag {0}", version.tag),
+        Phase::Store { version, .. } => phrase!("stores tag {0}", version.tag),
     };
     Field::new(
-        worded!("operation {0}", operation.number),
-        worded!("{0}: {1}, heard {2}", operation.request.operation, phase, operation.heard),
+        phrase!("operation {0}", operation.number),
+        phrase!("{0}: {1}, heard {2}", operation.request.operation, phase, operation.heard),
     )
 }

@@ -10,7 +10,7 @@ use crate::model::picture::{
 use crate::model::view::LOG_CELLS_MAX;
 use crate::protocols::arrows;
 use crate::protocols::parts::{self, row};
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// The tier of n1.
 const COORDINATOR_TIER: u16 = 0;
@@ -40,9 +40,9 @@ pub fn shown_during<'a>(
 }
 
 /// The status of a tile that shows another transaction than `focus`.
-pub fn other_transaction(shown: Option<Tx>, focus: Option<Tx>) -> Option<String> {
+pub fn other_transaction(shown: Option<Tx>, focus: Option<Tx>) -> Option<Phrase> {
     let (tx, focus) = shown.zip(focus).filter(|(tx, focus)| tx != focus)?;
-    Some(worded!("on {0}, not {1}", tx, focus))
+    Some(phrase!("on {0}, not {1}", tx, focus))
 }
 
 /// The transaction that a figure is about. A crashed participant must not keep the figure at an old one.
@@ -55,28 +55,28 @@ pub fn focus(shards: &[&Shard], is_running: &dyn Fn(NodeId) -> bool) -> Option<T
 }
 
 /// A tile whose chip names its transaction.
-pub fn tile(id: NodeId, tx: Option<Tx>, status: &str, parts: Vec<Part>) -> Tile {
+pub fn tile(id: NodeId, tx: Option<Tx>, status: impl Say, parts: Vec<Part>) -> Tile {
     let tier = if id == super::COORDINATOR { COORDINATOR_TIER } else { PARTICIPANTS_TIER };
     let mut tile = parts::tile(id, tier, status, parts);
     if let Some(tx) = tx {
-        tile.set_chip(tx.to_string(), tx.0.into());
+        tile.set_chip(tx.said(), tx.0.into());
     }
     tile
 }
 
 /// What a transaction does, as the client asked for it.
-fn purpose(record: Option<&Record>) -> String {
+fn purpose(record: Option<&Record>) -> Phrase {
     let request = record.and_then(|record| record.request.as_ref());
-    request.map_or_else(|| "idle".to_owned(), |request| in_words(&request.operation))
+    request.map_or_else(|| "idle".into(), |request| in_words(&request.operation))
 }
 
 /// An operation as a status.
-pub fn in_words(operation: &Operation) -> String {
+pub fn in_words(operation: &Operation) -> Phrase {
     match operation {
         Operation::Transfer { payer, payee, amount } => {
-            worded!("transfer {0} from {1} to {2}", amount, payer, payee)
+            phrase!("transfer {0} from {1} to {2}", amount, payer, payee)
         }
-        other => other.to_string(),
+        other => other.said(),
     }
 }
 
@@ -92,12 +92,11 @@ pub fn outcome(state: State) -> Option<Outcome> {
 /// The picture of a node with a shard. A crashed node has no `reads`.
 pub fn node_picture(id: NodeId, shard: &Shard, reads: Option<&super::Reads>) -> NodePicture {
     let (status, activity) = match id {
-        super::COORDINATOR => {
-            (purpose(shown(shard).map(|it| it.1)), known_outcome(shard).to_owned())
-        }
-        _ => (status(reads).to_owned(), progress(shard)),
+        super::COORDINATOR => (purpose(shown(shard).map(|it| it.1)), known_outcome(shard).into()),
+        _ => (status(reads).into(), progress(shard)),
     };
-    NodePicture::new(&status, reads.map_or("", |_| &activity)).with_values(values(shard))
+    NodePicture::new(&status, reads.map(|_| activity).unwrap_or_default())
+        .with_values(values(shard))
 }
 
 /// A shard's accounts, or without accounts the states of its last transactions.
@@ -127,7 +126,7 @@ fn account(shard: &Shard, index: u64, name: &Text) -> StoredValue {
     let (lock, balance) = (shard.lock_on(name), shard.accounts.get(name));
     let text = balance.map(u64::to_string).unwrap_or_default();
     StoredValue {
-        note: lock.map(|tx| worded!("locked by {0}", tx)).unwrap_or_default(),
+        note: lock.map(|tx| phrase!("locked by {0}", tx)).unwrap_or_default(),
         is_committed: lock.is_none() && writer.is_some(),
         is_absent: balance.is_none(),
         ..StoredValue::new(index, name, &text, lock.or(writer).map_or(0, |tx| tx.0.into()))
@@ -146,7 +145,7 @@ pub fn account_rows(shard: &Shard) -> Vec<Row> {
         value if value.is_absent => row(name, &value.note, value.colour, CellState::Locked),
         value if shard.lock_on(name).is_some() => value.row(CellState::Locked),
         // Among rows, only a lock has a colour.
-        value => Row { colour: 0, note: "free".to_owned(), ..value.row(CellState::Settled) },
+        value => Row { colour: 0, note: "free".into(), ..value.row(CellState::Settled) },
     };
     let free = shard.accounts.keys().filter(|name| shard.lock_on(name).is_none());
     let locks = shard.undecided().filter(|(_, record)| !record.early);
@@ -181,8 +180,8 @@ fn present(shards: &[&Shard]) -> Option<Tx> {
 }
 
 /// The state of the present transaction at the participants.
-pub fn summary(shards: &[&Shard]) -> String {
-    let Some(tx) = present(shards) else { return "No participant has voted yet.".to_owned() };
+pub fn summary(shards: &[&Shard]) -> Phrase {
+    let Some(tx) = present(shards) else { return "No participant has voted yet.".into() };
     let (mut committed, mut aborted, mut open) = <(NodeSet, NodeSet, NodeSet)>::default();
     for (id, shard) in (0..).map(NodeId).zip(shards).skip(1) {
         match shard.state(tx) {
@@ -194,21 +193,21 @@ pub fn summary(shards: &[&Shard]) -> String {
     }
     match (committed.is_empty(), aborted.is_empty(), open.is_empty()) {
         (false, false, _) => {
-            worded!("{0} is committed at {1}, but aborted at {2}.", tx, committed, aborted)
+            phrase!("{0} is committed at {1}, but aborted at {2}.", tx, committed, aborted)
         }
-        (_, _, false) => worded!("{0} waits for its outcome at {1}.", tx, open),
-        (false, ..) => worded!("{0} is committed at {1}.", tx, committed),
-        (_, false, _) => worded!("{0} is aborted at {1}.", tx, aborted),
-        _ => worded!("No participant has a record of {0}.", tx),
+        (_, _, false) => phrase!("{0} waits for its outcome at {1}.", tx, open),
+        (false, ..) => phrase!("{0} is committed at {1}.", tx, committed),
+        (_, false, _) => phrase!("{0} is aborted at {1}.", tx, aborted),
+        _ => phrase!("No participant has a record of {0}.", tx),
     }
 }
 
 /// A participant's first open transaction, and the state of that transaction.
-fn progress(shard: &Shard) -> String {
+fn progress(shard: &Shard) -> Phrase {
     match shard.undecided().next() {
-        Some((tx, record)) if record.state == State::Prepared => worded!("voted yes on {0}", tx),
-        Some((tx, record)) => worded!("{0} {1}", tx, record.state.word()),
-        None => "keeps accounts".to_owned(),
+        Some((tx, record)) if record.state == State::Prepared => phrase!("voted yes on {0}", tx),
+        Some((tx, record)) => Phrase::field(&tx, &record.state.word()),
+        None => "keeps accounts".into(),
     }
 }
 

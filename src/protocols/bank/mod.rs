@@ -26,6 +26,7 @@ pub(super) mod wording;
 pub use desk::{Reads, Register, place_of, reply_all};
 pub use invariants::{Ghost, INVARIANTS};
 pub use shard::{Record, Refusal, Shard, State, Vote, Write};
+use stdx::Phrase;
 pub use view::{disk_view, fact, tx_list, whole_log};
 
 use std::fmt;
@@ -57,10 +58,12 @@ impl fmt::Display for Tx {
     }
 }
 
+stdx::said_as_printed!(Tx);
+
 /// Why so many nodes make no bank, if they make none.
-pub fn refuses(nodes: u16) -> Option<String> {
+pub fn refuses(nodes: u16) -> Option<Phrase> {
     let words = "a bank needs n1, which coordinates, and at least two shards: three nodes";
-    (nodes < 3).then(|| words.to_owned())
+    (nodes < 3).then(|| words.into())
 }
 
 /// The shard of an account: by the first letter, counted from `a` over the shards in turn.
@@ -116,7 +119,7 @@ pub fn is_same(one: &Request, other: &Request) -> bool {
 ///
 /// # Errors
 /// Says what was expected.
-pub fn parse_accounts(words: &[&str]) -> Result<Shard, String> {
+pub fn parse_accounts(words: &[&str]) -> Result<Shard, Phrase> {
     const FORM: &str = "accounts, such as a=100 b=50";
     let mut shard = Shard::default();
     for word in words {

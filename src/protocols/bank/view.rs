@@ -2,20 +2,20 @@
 
 use super::{Register, Shard, State, Tx};
 use crate::model::view::{Field, LOG_CELLS_MAX, LogCell, LogView, NodeView, WholeLog};
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// The most accounts that stand in the node itself.
 const BADGES_MAX: usize = 2;
 
 /// The first balances, short enough to stand in the node; a locked one says by whom.
-fn account_badges(shard: &Shard) -> Vec<String> {
+fn account_badges(shard: &Shard) -> Vec<Phrase> {
     let badge = |(account, balance): (&crate::model::operation::Text, &u64)| {
         let mut text = format!("{account}={balance}");
         if let Some(tx) = shard.lock_on(account) {
             text.push_str(" \u{2297}");
             text.push_str(&tx.to_string());
         }
-        text
+        text.into()
     };
     shard.accounts.iter().take(BADGES_MAX).map(badge).collect()
 }
@@ -25,7 +25,7 @@ fn account_fields(shard: &Shard) -> Vec<Field> {
     let mut fields: Vec<Field> =
         shard.accounts.iter().map(|(account, balance)| Field::new(&**account, balance)).collect();
     for (tx, record) in shard.undecided().filter(|(_, record)| !record.early) {
-        let lock = |write: &super::Write| Field::new(worded!("lock {0}", write.account), tx);
+        let lock = |write: &super::Write| Field::new(phrase!("lock {0}", write.account), tx);
         fields.extend(record.writes.iter().map(lock));
     }
     fields
@@ -68,9 +68,9 @@ pub fn whole_log(shard: &Shard) -> WholeLog {
 fn record_log(shard: &Shard) -> LogView {
     let skipped = shard.records.len().saturating_sub(LOG_CELLS_MAX);
     let cell = |(place, (tx, record)): (usize, (&Tx, &super::Record))| {
-        let mut text = record.state.word().to_owned();
+        let mut text = record.state.word().into();
         for write in &record.writes {
-            text = worded!("{0} {1}", text, format!("{}={}", write.account, write.after));
+            text = Phrase::field(&text, &format!("{}={}", write.account, write.after));
         }
         LogCell {
             index: place as u64 + 1,

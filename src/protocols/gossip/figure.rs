@@ -12,7 +12,7 @@ use crate::model::picture::{
 };
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::{arrows, copies, parts};
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 type Seen<'a> = Observation<'a, Gossip>;
 
@@ -26,8 +26,8 @@ pub fn node_picture(local: &LocalState<'_, Gossip>) -> NodePicture {
     let mut picture = NodePicture::new("", local.node.map_or("", activity));
     for (index, (key, version)) in (1..).zip(&local.disk.items) {
         let (text, note) = match version.value() {
-            Some(value) => (&**value, worded!("version {0}", version.stamp)),
-            None => ("∅", worded!("deleted: {0}", version.stamp)),
+            Some(value) => (&**value, phrase!("version {0}", version.stamp)),
+            None => ("∅", phrase!("deleted: {0}", version.stamp)),
         };
         picture
             .values
@@ -39,7 +39,7 @@ pub fn node_picture(local: &LocalState<'_, Gossip>) -> NodePicture {
 pub fn figure(seen: &Seen<'_>) -> Picture {
     let (mut figure, current) = (Picture::default(), up_to_date(seen));
     figure.summary =
-        worded!("Up to date: {0} of {1|node|nodes}.", current.len(), seen.node_count());
+        phrase!("Up to date: {0} of {1|node|nodes}.", current.len(), seen.node_count());
     if seen.is_large() {
         return figure;
     }
@@ -54,11 +54,11 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         let mut tile = parts::tile(
             id,
             0,
-            status.as_deref().unwrap_or(standing),
+            status.unwrap_or_else(|| standing.into()),
             vec![parts::table(size, rows)],
         );
         if let Some(rumor) = seen.node(id).and_then(|node| node.hot.values().next()) {
-            tile.set_chip("infective".to_owned(), rumor.stamp.time);
+            tile.set_chip("infective".into(), rumor.stamp.time);
         }
         figure.tiles.push(tile);
     }
@@ -91,10 +91,10 @@ fn spread(seen: &Seen<'_>, present: u64) -> Part {
         };
         let end = seen.backwards().find(|past| round(past) <= Some(number));
         let Some(end) = end.filter(|_| number <= present) else {
-            return parts::step(&worded!("round {0}", number), "", state);
+            return parts::step(&phrase!("round {0}", number), "", state);
         };
         let text =
-            worded!("round {0}: {1} of {2}", number, up_to_date(&end).len(), seen.node_count());
+            phrase!("round {0}: {1} of {2}", number, up_to_date(&end).len(), seen.node_count());
         parts::step(&text, note, state)
     };
     // Rounds before the latest write counted the holders of another version.
@@ -108,7 +108,7 @@ fn spread(seen: &Seen<'_>, present: u64) -> Part {
 /// The newest version's tree, with a level for each round in which it spread.
 fn tree(seen: &Seen<'_>) -> Tree {
     // Holders whose message is not among the recent steps are roots, in round zero.
-    let (mut holders, mut title) = (Vec::new(), String::new());
+    let (mut holders, mut title) = (Vec::new(), Phrase::default());
     if let Some(key) = stored_keys(seen).next() {
         let version = newest_stored(seen, key);
         let holds = |step: &Seen<'_>, id: NodeId| step.disk(id).items.get(key) == version;
@@ -130,11 +130,11 @@ fn tree(seen: &Seen<'_>) -> Tree {
         for (_, from, id) in holders.iter().filter(|it| it.0 == number) {
             edges.push(Edge { from: from.0, to: id.0, level });
         }
-        let text = if number == 0 { title.clone() } else { worded!("round {0}", number) };
+        let text = if number == 0 { title.clone() } else { phrase!("round {0}", number) };
         levels.push(text);
         next = holders.iter().map(|it| it.0).filter(|later| *later > number).min();
     }
-    Tree { root_label: "source".to_owned(), levels, edges, ..Tree::default() }
+    Tree { root_label: "source".into(), levels, edges, ..Tree::default() }
 }
 
 fn stored_keys<'a>(seen: &Seen<'a>) -> impl Iterator<Item = &'a Text> {
@@ -187,8 +187,8 @@ fn copy(seen: &Seen<'_>, id: NodeId, own: &NodePicture, key: &Text) -> Row {
         let is_alike =
             |it: &&Version| held.value() == it.value() || held.stamp.time == it.stamp.time;
         row.note = match newest(seen, key).filter(is_alike) {
-            Some(newest) => format!("{} < {}", held.stamp, newest.stamp),
-            None => worded!("stale: {0}", held.stamp),
+            Some(newest) => format!("{} < {}", held.stamp, newest.stamp).into(),
+            None => phrase!("stale: {0}", held.stamp),
         };
     }
     row
@@ -196,7 +196,7 @@ fn copy(seen: &Seen<'_>, id: NodeId, own: &NodePicture, key: &Text) -> Row {
 
 /// The origin of a node's latest copy, unless the node has crashed since; and the trace of the message that
 /// brought the copy, while no newer version exists.
-fn news(seen: &Seen<'_>, id: NodeId, keys: &[&Text]) -> Option<(Option<String>, Option<Trace>)> {
+fn news(seen: &Seen<'_>, id: NodeId, keys: &[&Text]) -> Option<(Option<Phrase>, Option<Trace>)> {
     seen.changes().filter(|(.., changed)| *changed == id).find_map(|(before, after, _)| {
         let (key, version) = keys.iter().find_map(|key| {
             let own = seen.disk(id).items.get(*key)?;
@@ -206,21 +206,21 @@ fn news(seen: &Seen<'_>, id: NodeId, keys: &[&Text]) -> Option<(Option<String>, 
         let (status, trace) = match (after.received(id), version.value()) {
             (Some((from, message)), value) => {
                 let text = match round(&after) {
-                    Some(number) => worded!("round {0}", number),
-                    None => format!("{key}={}", value.map_or("∅", |value| value)),
+                    Some(number) => phrase!("round {0}", number),
+                    None => format!("{key}={}", value.map_or("∅", |value| value)).into(),
                 };
                 let told = arrows::trace(from, id, message.kind(), &text, TraceKind::Current);
                 Some((
                     match value {
-                        Some(_) => worded!("got {0} from {1}", key, from),
-                        None => worded!("got {0}’s deletion", key),
+                        Some(_) => phrase!("got {0} from {1}", key, from),
+                        None => phrase!("got {0}’s deletion", key),
                     },
                     has_newest(seen, id, key).then_some(told),
                 ))
             }
             _ if version.stamp.node != id => None,
-            (None, Some(_)) => Some((worded!("wrote {0}", key), None)),
-            (None, None) => Some((worded!("deleted {0}", key), None)),
+            (None, Some(_)) => Some((phrase!("wrote {0}", key), None)),
+            (None, None) => Some((phrase!("deleted {0}", key), None)),
         }?;
         Some(((!seen.has_crashed_since(id, &after)).then_some(status), trace))
     })

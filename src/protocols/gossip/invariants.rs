@@ -183,7 +183,7 @@ fn check_disk(ghost: &mut Ghost, cluster: &Cluster<'_, Gossip>, id: NodeId, repo
         let goes_back =
             now.map(|now| now.stamp.compared(rules)) < Some(before.stamp.compared(rules));
         if goes_back && !has_dropped {
-            let now = now.map_or("nothing".to_owned(), words);
+            let now = now.map_or("nothing".into(), words);
             let before = words(&before);
             report(
                 VERSIONS_MONOTONE,
@@ -227,7 +227,7 @@ fn check_disk(ghost: &mut Ghost, cluster: &Cluster<'_, Gossip>, id: NodeId, repo
             // Without the tie-break, the first version may have the stamp of another node.
             let first = match first {
                 Content::Value(value) => value.to_string(),
-                Content::Deleted { .. } => "a death certificate".to_owned(),
+                Content::Deleted { .. } => "a death certificate".into(),
             };
             report(
                 ONE_VALUE_PER_VERSION,

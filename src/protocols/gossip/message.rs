@@ -4,10 +4,9 @@
 use super::merkle::{ALL_BUCKETS, DEPTH};
 use super::state::{Items, Stamp};
 use crate::model::operation::Text;
-use crate::model::text;
 use crate::model::view::{Field, MessageLabel};
 use crate::protocol::{MessageKind, Tone};
-use stdx::{Phrase, phrase, worded};
+use stdx::{Phrase, phrase};
 
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -83,35 +82,35 @@ impl Message {
     pub fn label(&self) -> MessageLabel {
         match self {
             Message::Pull { buckets } => {
-                MessageLabel { short: "pull".to_owned(), fields: vec![buckets_field(*buckets)] }
+                MessageLabel { short: "pull".into(), fields: vec![buckets_field(*buckets)] }
             }
             Message::Items { items, buckets, back } => {
                 let mut fields = item_fields(items);
                 fields.push(buckets_field(*buckets));
                 fields
                     .push(Field::new("send back", if *back { "what is newer" } else { "nothing" }));
-                MessageLabel { short: short(items), fields }
+                MessageLabel { short: short(items).into(), fields }
             }
             Message::Compare { level, hashes } => MessageLabel {
-                short: worded!("level {0}", level),
+                short: phrase!("level {0}", level),
                 fields: hashes
                     .iter()
                     .map(|(place, hash)| {
                         let first = u32::from(*place) - (1 << level);
-                        Field::new(part_name(*level, first).english(), hash_words(*hash))
+                        Field::new(part_name(*level, first), hash_words(*hash))
                     })
                     .collect(),
             },
             Message::Rumor { items } => {
                 let mut label = short(items);
                 label.insert(0, '!');
-                MessageLabel { short: label, fields: item_fields(items) }
+                MessageLabel { short: label.into(), fields: item_fields(items) }
             }
             Message::RumorReply { known } => MessageLabel {
-                short: "known".to_owned(),
+                short: "known".into(),
                 fields: known
                     .iter()
-                    .map(|(key, stamp)| Field::new(text::key(key), stamp))
+                    .map(|(key, stamp)| Field::new(Phrase::data(key), stamp))
                     .collect(),
             },
         }
@@ -157,7 +156,7 @@ fn short(items: &Items) -> String {
 
 fn item_fields(items: &Items) -> Vec<Field> {
     (items.iter())
-        .map(|(key, version)| Field::new(text::key(key), super::view::words(version)))
+        .map(|(key, version)| Field::new(Phrase::data(key), super::view::words(version)))
         .collect()
 }
 

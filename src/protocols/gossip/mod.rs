@@ -66,7 +66,7 @@ use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Cluster, CommandKind, Context, Protocol, Request, Sheet, TimerKind};
 use consistency::Model;
-use stdx::{Phrase, worded};
+use stdx::{Phrase, phrase};
 
 /// A round of anti-entropy begins.
 pub const ROUND: TimerId = TimerId(0);
@@ -288,13 +288,13 @@ impl Protocol for Gossip {
         Tolerance::asynchronous(fault)
     }
 
-    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<String> {
+    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<Phrase> {
         if nodes == 1 {
-            return Some("gossip needs a second node to talk to".to_owned());
+            return Some("gossip needs a second node to talk to".into());
         }
         let fan_out = settings.get(usize::from(rules::FAN_OUT)).copied().unwrap_or(1);
         (fan_out >= u32::from(nodes)).then(|| {
-            worded!(
+            phrase!(
                 "fan-out is {0}, but a node of {1} has only {2|other|others}",
                 fan_out,
                 nodes,
@@ -312,7 +312,7 @@ impl Protocol for Gossip {
     }
 
     /// `3.n1:x=old 4.n2:y …`: for each key a version, and a value or, without one, its death.
-    fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Disk, String> {
+    fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Disk, Phrase> {
         const FORM: &str = "TIME.NODE:KEY=VALUE …, such as 3.n1:x=old, or TIME.NODE:KEY for a \
                             death certificate";
         let mut disk = Disk::default();

@@ -32,6 +32,8 @@ impl fmt::Display for Stamp {
     }
 }
 
+stdx::said_as_printed!(Stamp);
+
 /// The version of a key: a value, or that it was deleted.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Version {

@@ -5,16 +5,16 @@ use super::state::{Disk, Node, Version};
 use super::{Gossip, merkle, rules};
 use crate::model::view::{Field, Formula, Meter, NodeView, Shape};
 use crate::protocol::Cluster;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// The most items that stand in the node itself.
 const BADGES_MAX: usize = 1;
 
 /// A version in words.
-pub fn words(version: &Version) -> String {
+pub fn words(version: &Version) -> Phrase {
     match version.value() {
-        Some(value) => worded!("{0} ({1})", value, version.stamp),
-        None => worded!("death certificate ({0})", version.stamp),
+        Some(value) => phrase!("{0} ({1})", value, version.stamp),
+        None => phrase!("death certificate ({0})", version.stamp),
     }
 }
 
@@ -28,8 +28,8 @@ pub fn node_view(node: &Node) -> NodeView {
         view.volatile.push(Field::new("root hash", hash_words(*root)));
     }
     view.volatile.extend(node.hot.iter().map(|(key, rumor)| {
-        let words = worded!("{0}, {1} had heard it", rumor.stamp, rumor.unnecessary);
-        Field::new(worded!("hot rumor {0}", key), words)
+        let words = phrase!("{0}, {1} had heard it", rumor.stamp, rumor.unnecessary);
+        Field::new(phrase!("hot rumor {0}", key), words)
     }));
     view
 }
@@ -42,15 +42,15 @@ pub fn disk_view(disk: &Disk) -> NodeView {
         let name = match version.value() {
             Some(value) => {
                 view.data.push(Field::new(&**key, value));
-                worded!("version of {0}", key)
+                phrase!("version of {0}", key)
             }
-            None => worded!("death certificate of {0}", key),
+            None => phrase!("death certificate of {0}", key),
         };
         view.durable.push(Field::new(name, version.stamp));
         if view.badges.len() < BADGES_MAX {
             view.badges.push(match version.value() {
-                Some(value) => format!("{key}={value} {}", version.stamp),
-                None => format!("{key}† {}", version.stamp),
+                Some(value) => format!("{key}={value} {}", version.stamp).into(),
+                None => format!("{key}† {}", version.stamp).into(),
             });
         }
     }
@@ -96,7 +96,7 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
     let rounds = most + stragglers;
     let mut formulas = vec![Formula {
         text: "rounds ≈ log n to the base f + 1, plus (ln n) / f",
-        filled: worded!(
+        filled: phrase!(
             "{0} + {1} = {2} for n = {3}, f = {4}",
             most,
             stragglers,
@@ -105,7 +105,7 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
             fan_out
         ),
         holds: true,
-        meaning: worded!(
+        meaning: phrase!(
             "A push reaches all {0|node|nodes} in about {1|round|rounds}, {2} ms; push and pull together \
              are quicker. Twice as many nodes cost about two rounds more.",
             nodes,
@@ -121,8 +121,8 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
     formulas.push(Formula {
         text: "certificates kept ≥ 2 · time to spread",
         filled: match kept_ms {
-            0 => worded!("for ever ≥ {0} ms", needed_ms),
-            _ => worded!("{0} ms ≥ {1} ms", kept_ms, needed_ms),
+            0 => phrase!("for ever ≥ {0} ms", needed_ms),
+            _ => phrase!("{0} ms ≥ {1} ms", kept_ms, needed_ms),
         },
         holds,
         meaning: (if kept_ms == 0 {
@@ -132,7 +132,7 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
         } else {
             "Without its rule a certificate is dropped before all have it, and the item comes back."
         })
-        .to_owned(),
+        .into(),
         quorums: Vec::new(),
         voters: 0,
     });
@@ -140,9 +140,9 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
         let depth = merkle::DEPTH;
         formulas.push(Formula {
             text: "steps = log₂ buckets",
-            filled: format!("{depth} = log₂ {}", merkle::BUCKETS),
+            filled: format!("{depth} = log₂ {}", merkle::BUCKETS).into(),
             holds: true,
-            meaning: worded!(
+            meaning: phrase!(
                 "One key that differs is found {0|step|steps} below the root, however many are equal.",
                 depth
             ),

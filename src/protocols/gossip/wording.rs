@@ -37,7 +37,7 @@ fn write(node: &Node) -> Option<Phrase> {
 
 fn item(key: &Text, version: &Version) -> Phrase {
     match version.value() {
-        Some(value) => quoted(format_args!("{key} = {value}")),
+        Some(value) => quoted(format!("{key} = {value}")),
         None => phrase!("the deletion of {0}", key),
     }
 }

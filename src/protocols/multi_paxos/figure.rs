@@ -9,17 +9,17 @@ use crate::model::picture::{
 use crate::model::view::intersecting_quorum;
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::parts;
-use stdx::worded;
+use stdx::phrase;
 
 type Seen<'a> = Observation<'a, MultiPaxos>;
 
 pub fn node_picture(local: &LocalState<'_, MultiPaxos>) -> NodePicture {
-    let (disk, node, picture) = (local.disk, local.node, NodePicture::new);
+    let (disk, node) = (local.disk, local.node);
     let role = match node.map(|node| (node, &node.role)) {
-        None => picture("acceptor", ""),
+        None => NodePicture::new("acceptor", ""),
         Some((node, Role::Replica)) => match node.leader {
-            Some(leader) => picture("acceptor", &worded!("follows {0}", leader)),
-            None => picture("acceptor", "waits for a leader"),
+            Some(leader) => NodePicture::new("acceptor", phrase!("follows {0}", leader)),
+            None => NodePicture::new("acceptor", "waits for a leader"),
         },
         Some((node, Role::Candidate(own))) => {
             let mut needed = node.quorums.phase_1;
@@ -27,9 +27,9 @@ pub fn node_picture(local: &LocalState<'_, MultiPaxos>) -> NodePicture {
                 needed = intersecting_quorum(local.owner.nodes, needed, node.quorums.phase_2);
             }
             let promises = Tally::new("promises", needed, own.promised);
-            picture("phase 1: prepare", "wants to lead").with_tally(promises)
+            NodePicture::new("phase 1: prepare", "wants to lead").with_tally(promises)
         }
-        Some((_, Role::Leader(_))) => picture("leader, in phase 2", "leads"),
+        Some((_, Role::Leader(_))) => NodePicture::new("leader, in phase 2", "leads"),
     };
     let last = disk.accepted.last().max(node.map_or(0, |node| node.decided.last()));
     let entry = |slot| Some(known_entry(disk, node, slot));
@@ -43,7 +43,7 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         let mut cells = Vec::new();
         for entry in own.entries {
             if is_filled_hole(seen, id, entry.first) {
-                cells.push(Entry::new(entry.first, "hole".to_owned(), 0, CellState::Gone));
+                cells.push(Entry::new(entry.first, "hole".into(), 0, CellState::Gone));
             }
             cells.push(compared(seen, id, entry));
         }
@@ -56,8 +56,8 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     // A slot stays decided when all nodes that knew so have crashed.
     let decided = (executed + 1..).take_while(|slot| seen.ghost().is_decided(*slot)).last();
     let mark = match decided {
-        Some(slot) => worded!("decided up to slot {0}", slot),
-        None => worded!("executed up to slot {0}", executed),
+        Some(slot) => phrase!("decided up to slot {0}", slot),
+        None => phrase!("executed up to slot {0}", executed),
     };
     figure.parts.push(
         Mark::new(mark, decided.unwrap_or(executed), &["dashed: not learned by this node"]).into(),
@@ -66,11 +66,11 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         .filter_map(|(id, node)| Some((id, node, node.own_ballot()?)))
         .max_by_key(|it| it.2);
     figure.summary = match highest {
-        None => "No node leads.".to_owned(),
+        None => "No node leads.".into(),
         Some((id, node, ballot)) if node.is_leader() => {
-            worded!("{0} leads ballot {1}.", id, ballot)
+            phrase!("{0} leads ballot {1}.", id, ballot)
         }
-        Some((id, _, ballot)) => worded!("{0} asks for promises for ballot {1}.", id, ballot),
+        Some((id, _, ballot)) => phrase!("{0} asks for promises for ballot {1}.", id, ballot),
     };
     figure.parts.extend(highest.and_then(|(_, node, _)| acceptors(seen, node)));
     figure.add_bystanders(seen.quiet_clients(|record| !record.operation.is_read()));
@@ -96,7 +96,7 @@ fn command_at<'a>(disk: &'a Disk, node: Option<&'a Node>, slot: u64) -> Option<&
 /// The entry for a slot, from the node's own state: decided, only accepted, or a hole.
 fn known_entry(disk: &Disk, node: Option<&Node>, slot: u64) -> Entry {
     let Some(command) = command_at(disk, node, slot) else {
-        return Entry::new(slot, "hole".to_owned(), 0, CellState::Missing);
+        return Entry::new(slot, "hole".into(), 0, CellState::Missing);
     };
     let is_decided = node.is_some_and(|node| node.decided.get(slot).is_some());
     let state = if is_decided { CellState::Settled } else { CellState::Open };
@@ -107,7 +107,7 @@ fn known_entry(disk: &Disk, node: Option<&Node>, slot: u64) -> Entry {
     match disk.accepted.get(slot).filter(|own| *own.command == *command) {
         Some(own) => entry.colour = own.ballot.number(),
         // A decision carries no ballot.
-        None => entry.note.push_str("learned"),
+        None => entry.note = "learned".into(),
     }
     entry
 }
@@ -120,7 +120,7 @@ fn compared(seen: &Seen<'_>, id: NodeId, entry: Entry) -> Entry {
     match (entry.state, decisions.any(|other| Some(&**other) != command)) {
         (CellState::Settled, true) => Entry { state: CellState::Bad, ..entry },
         (CellState::Open, true) => {
-            Entry { state: CellState::Conflict, note: "superseded".to_owned(), ..entry }
+            Entry { state: CellState::Conflict, note: "superseded".into(), ..entry }
         }
         _ => entry,
     }
@@ -133,8 +133,8 @@ fn acceptors(seen: &Seen<'_>, node: &Node) -> Option<Part> {
     if let Some((ballot, nodes)) = seen.ghost().choice(*slot, &proposal.command)
         && ballot != leader.ballot
     {
-        let group = Group::new(&worded!("chosen in ballot {0}", ballot), nodes);
-        let note = worded!("ballot {0} proposes it too", leader.ballot);
+        let group = Group::new(&phrase!("chosen in ballot {0}", ballot), nodes);
+        let note = phrase!("ballot {0} proposes it too", leader.ballot);
         return Some(Group { index: Some(*slot), note, ..group }.into());
     }
     let has = |id: &NodeId| {
@@ -144,8 +144,8 @@ fn acceptors(seen: &Seen<'_>, node: &Node) -> Option<Part> {
     let nodes: NodeSet = seen.ids().filter(has).collect();
     let has_other = |id| !nodes.contains(id) && seen.disk(id).accepted.get(*slot).is_some();
     let name = match seen.ids().any(has_other) {
-        true => worded!("{0} of {1} in ballot {2}", nodes.len(), seen.node_count(), leader.ballot),
-        false => worded!("accepted by {0} of {1}", nodes.len(), seen.node_count()),
+        true => phrase!("{0} of {1} in ballot {2}", nodes.len(), seen.node_count(), leader.ballot),
+        false => phrase!("accepted by {0} of {1}", nodes.len(), seen.node_count()),
     };
     let group = parts::quorum(&name, nodes, node.quorums.phase_2, "a quorum: chosen");
     (!nodes.is_empty()).then(|| Group { index: Some(*slot), ..group }.into())

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::pvalue::{Ballot, Command, Pvalue};
 use crate::model::view::{Field, MessageLabel};
 use crate::protocol::{MessageKind, Tone};
-use stdx::worded;
+use stdx::phrase;
 
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -111,7 +111,7 @@ impl Message {
     pub fn label(&self) -> MessageLabel {
         let (short, fields) = match self {
             Message::Prepare { ballot, first } => (
-                worded!("prepare B{0}", ballot),
+                phrase!("prepare B{0}", ballot),
                 vec![Field::new("ballot", ballot), Field::new("from slot", first)],
             ),
             Message::Promise { ballot, pvalues } => {
@@ -121,12 +121,12 @@ impl Message {
                     .collect();
                 let list = if list.is_empty() { "nothing".to_owned() } else { list.join(", ") };
                 (
-                    worded!("promise B{0}", ballot),
+                    phrase!("promise B{0}", ballot),
                     vec![Field::new("ballot", ballot), Field::new("accepted", list)],
                 )
             }
             Message::Accept { ballot, slot, command } => (
-                worded!("accept {0}?", slot),
+                phrase!("accept {0}?", slot),
                 vec![
                     Field::new("ballot", ballot),
                     Field::new("slot", slot),
@@ -134,27 +134,27 @@ impl Message {
                 ],
             ),
             Message::Accepted { ballot, slot } => (
-                worded!("accepted {0}", slot),
+                phrase!("accepted {0}", slot),
                 vec![Field::new("ballot", ballot), Field::new("slot", slot)],
             ),
             Message::Preempted { promised } => {
-                (worded!("no: B{0}", promised), vec![Field::new("promised", promised)])
+                (phrase!("no: B{0}", promised), vec![Field::new("promised", promised)])
             }
             Message::Decision { first, commands } => {
                 let list: Vec<String> =
                     commands.iter().map(|command| command.to_string()).collect();
                 let short = match commands.len() as u64 {
-                    0 | 1 => worded!("decided {0}", first),
-                    count => worded!("decided {0}–{1}", first, first + count - 1),
+                    0 | 1 => phrase!("decided {0}", first),
+                    count => phrase!("decided {0}–{1}", first, first + count - 1),
                 };
                 (short, vec![Field::new("slot", first), Field::new("commands", list.join(", "))])
             }
             Message::Heartbeat { ballot, decided } => (
-                "heartbeat".to_owned(),
+                "heartbeat".into(),
                 vec![Field::new("ballot", ballot), Field::new("decided up to", decided)],
             ),
             Message::CatchUp { first } => {
-                (worded!("catch up {0}", first), vec![Field::new("from slot", first)])
+                (phrase!("catch up {0}", first), vec![Field::new("from slot", first)])
             }
         };
         MessageLabel { short, fields }

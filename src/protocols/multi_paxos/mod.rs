@@ -293,11 +293,11 @@ impl Protocol for MultiPaxos {
         Tolerance::asynchronous(fault)
     }
 
-    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<String> {
+    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<Phrase> {
         if nodes == 1 {
             return Some(
                 "a leader counts its own vote before it is on disk, so it needs a second acceptor"
-                    .to_owned(),
+                    .into(),
             );
         }
         rules::refuses(nodes, settings)
@@ -309,7 +309,7 @@ impl Protocol for MultiPaxos {
 
     /// `promised 23 accepted 1@11:x=5 2@23`, each part optional; a value is `SLOT@BALLOT` for a
     /// no-op, or `SLOT@BALLOT:KEY=VALUE` for a write.
-    fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Disk, String> {
+    fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Disk, Phrase> {
         const FORM: &str = "promised BALLOT, and accepted SLOT@BALLOT or SLOT@BALLOT:KEY=VALUE …";
         let mut disk = Disk::default();
         let mut rest = words.iter();
@@ -324,17 +324,17 @@ impl Protocol for MultiPaxos {
                         disk.accepted.insert(slot, Arc::new(pvalue));
                     }
                 }
-                _ => return Err(FORM.to_owned()),
+                _ => return Err(FORM.into()),
             }
         }
         let is_strange = |ballot: Ballot| ballot > Ballot::NONE && ballot.node.0 >= nodes;
         if is_strange(disk.promised)
             || disk.accepted.iter().any(|(_, value)| is_strange(value.ballot))
         {
-            return Err(format!("ballots of nodes n1 to n{nodes}"));
+            return Err(format!("ballots of nodes n1 to n{nodes}").into());
         }
         if disk.accepted.iter().any(|(_, pvalue)| pvalue.ballot > disk.promised) {
-            return Err("a promised ballot no lower than any accepted in".to_owned());
+            return Err("a promised ballot no lower than any accepted in".into());
         }
         Ok(disk)
     }
@@ -357,7 +357,7 @@ fn ballot_from(word: &str) -> Option<Ballot> {
     word.parse::<u32>().ok().and_then(|number| Ballot::from_number(number.into()))
 }
 
-fn pvalue_from(word: &str) -> Result<(u64, Pvalue), String> {
+fn pvalue_from(word: &str) -> Result<(u64, Pvalue), Phrase> {
     const EXPECTED: &str = "a value as SLOT@BALLOT or SLOT@BALLOT:KEY=VALUE";
     let (place, write) = match word.split_once(':') {
         Some((place, write)) => (place, Some(write)),

@@ -55,6 +55,8 @@ impl fmt::Display for Ballot {
     }
 }
 
+stdx::said_as_printed!(Ballot);
+
 /// The decision for a slot.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Command {
@@ -84,6 +86,8 @@ impl fmt::Display for Command {
         }
     }
 }
+
+stdx::said_as_printed!(Command);
 
 /// The accepted value of a slot, and its ballot.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -5,7 +5,7 @@ use super::Quorums;
 use crate::model::view::{self, Formula, intersecting_quorum};
 use crate::protocol::SettingRange;
 use crate::protocol::sheet_macros::{rules, settings};
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 rules! {
     0 PROMISE_ONLY_HIGHER_BALLOTS "promise-only-higher-ballots" "Paxos Made Simple §2.2, phase 1 (b)"
@@ -89,7 +89,7 @@ settings! {
 }
 
 /// A quorum that no cluster of this size has.
-pub fn refuses(nodes: u16, settings: &[u32]) -> Option<String> {
+pub fn refuses(nodes: u16, settings: &[u32]) -> Option<Phrase> {
     [PHASE_1_QUORUM, PHASE_2_QUORUM]
         .into_iter()
         .map(usize::from)
@@ -107,9 +107,9 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
         nodes,
         quorums.map(|(name, size)| view::Quorum { name, size }),
         |shared| match shared {
-            Some(1) => "Every new leader hears from a node that knows what was decided.".to_owned(),
+            Some(1) => "Every new leader hears from a node that knows what was decided.".into(),
             Some(least) => {
-                worded!(
+                phrase!(
                     "Every new leader hears from at least {0|node that knows|nodes that know} \
                      what was decided.",
                     least
@@ -117,7 +117,7 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
             }
             None => "A new leader can miss what was decided, and decide otherwise. While the rule \
                      quorums-intersect is on, it waits for more promises than are set."
-                .to_owned(),
+                .into(),
         },
     );
     // An election waits for as many as share a node with every phase-2 quorum, however few are set.

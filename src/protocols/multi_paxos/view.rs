@@ -4,7 +4,7 @@ use super::pvalue::{Command, Pvalue, Slots};
 use super::state::{Disk, Node, Role};
 use crate::model::ids::NodeSet;
 use crate::model::view::{Field, LOG_CELLS_MAX, LogCell, LogView, NodeView, Shape, WholeLog};
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// A running node.
 pub fn node_view(node: &Node) -> NodeView {
@@ -21,16 +21,16 @@ pub fn node_view(node: &Node) -> NodeView {
     }
     let last = node.disk.accepted.last();
     // Short, because they stand in the node: accepted up to, executed up to.
-    view.badges = vec![worded!("log {0}", last), worded!("done {0}", node.executed)];
+    view.badges = vec![phrase!("log {0}", last), phrase!("done {0}", node.executed)];
     view.volatile = vec![
         Field::new("role", role),
-        Field::new("leader", node.leader.map_or("none".to_owned(), |leader| leader.to_string())),
+        Field::new("leader", node.leader.map_or("none".into(), |leader| leader.to_string())),
         Field::new("executed up to", node.executed),
         Field::new("highest ballot seen", node.seen.max(node.disk.promised)),
         Field::new("times preempted", node.preempted),
         Field::new(
             "quorums",
-            worded!("phase 1: {0} · phase 2: {1}", node.quorums.phase_1, node.quorums.phase_2),
+            phrase!("phase 1: {0} · phase 2: {1}", node.quorums.phase_1, node.quorums.phase_2),
         ),
     ];
     match &node.role {
@@ -41,10 +41,11 @@ pub fn node_view(node: &Node) -> NodeView {
         }
         Role::Leader(leader) => {
             let each = |(slot, proposal): (&u64, &super::Proposal)| {
-                worded!("{0}: {1} by {2}", slot, proposal.command, names(proposal.accepted))
+                phrase!("{0}: {1} by {2}", slot, proposal.command, names(proposal.accepted))
             };
-            let proposals: Vec<String> = leader.proposals.iter().map(each).collect();
-            let list = if proposals.is_empty() { "none".into() } else { proposals.join(" · ") };
+            let proposals: Vec<Phrase> = leader.proposals.iter().map(each).collect();
+            let list =
+                if proposals.is_empty() { "none".into() } else { Phrase::join(proposals, " · ") };
             view.volatile.push(Field::new("proposals", list));
             view.volatile.push(Field::new("next slot", leader.next));
             if !leader.waiting.is_empty() {
@@ -65,7 +66,7 @@ pub fn node_view(node: &Node) -> NodeView {
             index: slot,
             // A ballot only where this node accepted the value too; a decision carries none.
             period: accepted_as(slot, command),
-            text: command.to_string(),
+            text: command.said(),
             committed: true,
         }),
         skipped: node.decided.last().saturating_sub(LOG_CELLS_MAX as u64),
@@ -78,7 +79,7 @@ pub fn node_view(node: &Node) -> NodeView {
 pub fn disk_view(disk: &Disk) -> NodeView {
     let mut view = disk_fields(disk, None);
     view.role = "crashed";
-    view.badges = vec![worded!("log {0}", disk.accepted.last())];
+    view.badges = vec![phrase!("log {0}", disk.accepted.last())];
     view
 }
 
@@ -104,7 +105,7 @@ fn accepted_view(accepted: &Slots<Pvalue>, decided: Option<&Slots<Command>>) -> 
     let cell = |slot: u64, pvalue: &Pvalue| LogCell {
         index: slot,
         period: pvalue.ballot.number(),
-        text: pvalue.command.to_string(),
+        text: pvalue.command.said(),
         committed: decided.is_some_and(|decided| decided.get(slot) == Some(&pvalue.command)),
     };
     LogView {
@@ -121,7 +122,7 @@ fn cells<T: std::hash::Hash>(slots: &Slots<T>, cell: impl Fn(u64, &T) -> LogCell
     (skipped + 1..=slots.last())
         .map(|slot| match slots.get(slot) {
             Some(entry) => cell(slot, entry),
-            None => LogCell { index: slot, period: 0, text: "hole".to_owned(), committed: false },
+            None => LogCell { index: slot, period: 0, text: "hole".into(), committed: false },
         })
         .collect()
 }

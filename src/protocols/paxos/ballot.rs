@@ -39,6 +39,8 @@ impl fmt::Display for Ballot {
     }
 }
 
+stdx::said_as_printed!(Ballot);
+
 /// A proposal: a value and the ballot in which it is proposed.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Proposal {
@@ -53,3 +55,5 @@ impl fmt::Display for Proposal {
         write!(f, "{}:{}", self.ballot, self.value)
     }
 }
+
+stdx::said_as_printed!(Proposal);

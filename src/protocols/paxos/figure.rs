@@ -8,7 +8,7 @@ use crate::model::picture::{
 use crate::model::view::intersecting_quorum;
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::parts::{self, row};
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 type Seen<'a> = Observation<'a, Paxos>;
 
@@ -46,27 +46,28 @@ fn sizes_at(local: &LocalState<'_, Paxos>) -> Sizes {
 /// What the figure says about a running node: its phase as a proposer, such as "phase 1", and the promises or
 /// acceptances that it has counted.
 fn attempt(node: &Node, sizes: Sizes) -> NodePicture {
-    let picture = NodePicture::new;
     let tally = |name, needed, nodes| Tally {
         colour: node.disk.attempted.number(),
         ..Tally::new(name, needed, nodes)
     };
     match &node.attempt {
-        Attempt::Waiting => picture("rejected, backs off", "will try again"),
-        Attempt::Preparing { promised, .. } => picture("phase 1", "asks for promises")
+        Attempt::Waiting => NodePicture::new("rejected, backs off", "will try again"),
+        Attempt::Preparing { promised, .. } => NodePicture::new("phase 1", "asks for promises")
             .with_tally(tally("promises", sizes.phase_1, *promised)),
         Attempt::Accepting { proposal } => {
             let accepted = sizes.acceptors().filter(|id| node.has_heard(*id, proposal)).collect();
             let value = &proposal.value;
-            picture(&worded!("phase 2: “{0}”", value), &worded!("proposes {0}", value))
+            NodePicture::new(phrase!("phase 2: “{0}”", value), phrase!("proposes {0}", value))
                 .with_tally(tally("accepted", sizes.phase_2, accepted))
         }
         Attempt::Idle if node.learned.is_some() => {
-            picture(&learned(Some(node), ""), "knows the choice")
+            NodePicture::new(learned(Some(node), ""), "knows the choice")
         }
-        Attempt::Idle if node.disk.accepted.is_some() => picture("idle", "has accepted"),
-        Attempt::Idle if node.disk.promised.number() > 0 => picture("idle", "has promised"),
-        Attempt::Idle => picture("idle", "listens"),
+        Attempt::Idle if node.disk.accepted.is_some() => NodePicture::new("idle", "has accepted"),
+        Attempt::Idle if node.disk.promised.number() > 0 => {
+            NodePicture::new("idle", "has promised")
+        }
+        Attempt::Idle => NodePicture::new("idle", "listens"),
     }
 }
 
@@ -79,13 +80,13 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         figure.tiles.push(if id.0 < sizes.proposers {
             proposer(seen, id, sizes_at(&seen.local(id)))
         } else if sizes.is_acceptor(id) {
-            acceptor(seen, id, &learned(seen.node(id), ""))
+            acceptor(seen, id, learned(seen.node(id), ""))
         } else {
-            parts::tile(id, PROPOSERS, &learned(seen.node(id), "learner"), Vec::new())
+            parts::tile(id, PROPOSERS, learned(seen.node(id), "learner"), Vec::new())
         });
     }
     for id in sizes.acceptors().take(sizes.proposers.into()) {
-        figure.tiles.push(acceptor(seen, id, &learned(seen.node(id), "")));
+        figure.tiles.push(acceptor(seen, id, learned(seen.node(id), "")));
     }
     let (groups, summary) = quorums(seen, sizes);
     (figure.parts, figure.summary) = (groups.into_iter().map(Part::from).collect(), summary);
@@ -94,9 +95,9 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     figure
 }
 
-fn learned(node: Option<&Node>, otherwise: &str) -> String {
+fn learned(node: Option<&Node>, otherwise: &str) -> Phrase {
     let value = node.and_then(|node| node.learned.as_ref());
-    value.map_or_else(|| otherwise.to_owned(), |value| worded!("learned “{0}”", value))
+    value.map_or_else(|| otherwise.into(), |value| phrase!("learned “{0}”", value))
 }
 
 fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
@@ -104,7 +105,7 @@ fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
     let status = match node.map(|node| &node.attempt) {
         // A node is drawn once per role. If an acceptor has never proposed, its proposer box has no text.
         None | Some(Attempt::Idle) if ballot == Ballot::NONE && sizes.is_acceptor(id) => {
-            String::new()
+            Phrase::default()
         }
         _ => node_picture(&seen.local(id)).status,
     };
@@ -112,14 +113,14 @@ fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
         parts::tile(id, PROPOSERS, &status, tallies(seen, id, sizes).map(Part::from).into());
     tile.is_unused = status.is_empty();
     if ballot != Ballot::NONE {
-        tile.set_chip(worded!("ballot {0}", ballot), ballot.number());
+        tile.set_chip(phrase!("ballot {0}", ballot), ballot.number());
     }
     if let Some(track) = lost_attempt(seen, id) {
         tile.parts[0] = track;
     }
     match node.map(|node| &node.attempt) {
-        Some(Attempt::Waiting) => tile.status.push("rejected".to_owned()),
-        Some(Attempt::Accepting { .. }) => tile.status.push("phase 2".to_owned()),
+        Some(Attempt::Waiting) => tile.status.push("rejected".into()),
+        Some(Attempt::Accepting { .. }) => tile.status.push("phase 2".into()),
         _ => {}
     }
     tile
@@ -168,7 +169,7 @@ fn phase_tally(seen: &Seen<'_>, id: NodeId, sizes: Sizes, is_phase_1: bool) -> O
     Some(tally)
 }
 
-fn acceptor(seen: &Seen<'_>, id: NodeId, status: &str) -> Tile {
+fn acceptor(seen: &Seen<'_>, id: NodeId, status: impl Say) -> Tile {
     let disk = seen.disk(id);
     let mut rows = vec![
         row("promised", "nothing", 0, CellState::Missing),
@@ -176,7 +177,7 @@ fn acceptor(seen: &Seen<'_>, id: NodeId, status: &str) -> Tile {
     ];
     if disk.promised != Ballot::NONE {
         rows[0] =
-            row("promised", &disk.promised.to_string(), disk.promised.number(), CellState::Settled);
+            row("promised", disk.promised.to_string(), disk.promised.number(), CellState::Settled);
     }
     if let Some(Proposal { ballot, value }) = &disk.accepted {
         let is_learned = seen.node(id).is_some_and(|node| node.learned.as_ref() == Some(value));
@@ -191,38 +192,38 @@ fn acceptor(seen: &Seen<'_>, id: NodeId, status: &str) -> Tile {
             true => CellState::Settled,
             false => CellState::Open,
         };
-        rows[1] = row("accepted", &format!("{ballot}: {value}"), ballot.number(), state);
+        rows[1] = row("accepted", format!("{ballot}: {value}"), ballot.number(), state);
     }
     Tile { leads: Some(false), ..parts::tile(id, ACCEPTORS, status, vec![parts::fields(rows)]) }
 }
 
 /// The sets of acceptors to outline, and a sentence on what is chosen. One set accepted the chosen (or else
 /// the highest) proposal; another promised a higher ballot, or chose a second value.
-fn quorums(seen: &Seen<'_>, sizes: Sizes) -> (Vec<Group>, String) {
+fn quorums(seen: &Seen<'_>, sizes: Sizes) -> (Vec<Group>, Phrase) {
     let (chosen, accepted) = (seen.ghost().chosen(), seen.ghost().accepted());
-    let group = |name: &str, ballot: Ballot, nodes, needed, note| Group {
+    let group = |name: &Phrase, ballot: Ballot, nodes, needed, note| Group {
         tier: ACCEPTORS,
         colour: ballot.number(),
         ..parts::quorum(name, nodes, needed, note)
     };
     let mut shown = Ballot::NONE;
-    let (mut groups, mut summary) = (Vec::new(), "No value is chosen yet.".to_owned());
+    let (mut groups, mut summary) = (Vec::new(), "No value is chosen yet.".into());
     for (Proposal { ballot, value }, nodes) in accepted {
         if chosen.get(value) == Some(ballot) && groups.len() < 2 {
-            let name = worded!("ballot {1} chose “{0}”", value, ballot);
+            let name = phrase!("ballot {1} chose “{0}”", value, ballot);
             groups.push(group(&name, *ballot, *nodes, sizes.phase_2, "quorum of phase 2"));
-            summary = worded!("“{0}” is chosen in ballot {1}.", value, ballot);
+            summary = phrase!("“{0}” is chosen in ballot {1}.", value, ballot);
             shown = *ballot;
         }
     }
     if let [_, second] = &mut groups[..] {
         second.is_bad = true;
-        return (groups, "More than one value is chosen.".to_owned());
+        return (groups, "More than one value is chosen.".into());
     }
     if let Some((Proposal { ballot, value }, nodes)) =
         accepted.last_key_value().filter(|_| chosen.is_empty())
     {
-        let name = worded!("accepted {0}: “{1}”", ballot, value);
+        let name = phrase!("accepted {0}: “{1}”", ballot, value);
         groups.push(group(&name, *ballot, *nodes, sizes.phase_2, "quorum of phase 2"));
         shown = *ballot;
     }
@@ -230,7 +231,7 @@ fn quorums(seen: &Seen<'_>, sizes: Sizes) -> (Vec<Group>, String) {
     if let Some(highest) = sizes.acceptors().map(promised).max().filter(|highest| *highest > shown)
     {
         let nodes = sizes.acceptors().filter(|id| promised(*id) == highest).collect();
-        let name = worded!("promised ballot {0}", highest);
+        let name = phrase!("promised ballot {0}", highest);
         groups.push(group(&name, highest, nodes, sizes.phase_1, "quorum of phase 1"));
     }
     (groups, summary)

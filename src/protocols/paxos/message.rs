@@ -4,7 +4,7 @@ use super::ballot::{Ballot, Proposal};
 use crate::model::operation::Text;
 use crate::model::view::{Field, MessageLabel};
 use crate::protocol::{MessageKind, Tone};
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -86,27 +86,27 @@ impl Message {
     pub fn label(&self) -> MessageLabel {
         let (short, fields) = match self {
             Message::Prepare { ballot } => {
-                (worded!("prepare {0}", ballot), vec![Field::new("ballot", ballot)])
+                (phrase!("prepare {0}", ballot), vec![Field::new("ballot", ballot)])
             }
             Message::Promise { ballot, accepted } => (
                 match accepted {
                     Some(it) => {
-                        worded!("promise {0}, accepted {1}: {2}", ballot, it.ballot, it.value)
+                        phrase!("promise {0}, accepted {1}: {2}", ballot, it.ballot, it.value)
                     }
-                    None => worded!("promise {0}", ballot),
+                    None => phrase!("promise {0}", ballot),
                 },
                 vec![Field::new("ballot", ballot), Field::new("accepted", or_nothing(accepted))],
             ),
-            Message::Accept { proposal } => (worded!("accept {0}", proposal), fields_of(proposal)),
+            Message::Accept { proposal } => (phrase!("accept {0}", proposal), fields_of(proposal)),
             Message::Accepted { proposal } => {
-                (worded!("accepted {0}", proposal.ballot), fields_of(proposal))
+                (phrase!("accepted {0}", proposal.ballot), fields_of(proposal))
             }
             Message::Rejected { ballot, promised } => (
-                worded!("no: {0}", promised),
+                phrase!("no: {0}", promised),
                 vec![Field::new("ballot", ballot), Field::new("promised", promised)],
             ),
             Message::Chosen { value } => {
-                (worded!("chosen {0}", value), vec![Field::new("value", value)])
+                (phrase!("chosen {0}", value), vec![Field::new("value", value)])
             }
         };
         MessageLabel { short, fields }
@@ -118,6 +118,6 @@ fn fields_of(proposal: &Proposal) -> Vec<Field> {
 }
 
 /// Formats an optional value, with "nothing" for `None`.
-pub fn or_nothing(what: &Option<impl ToString>) -> String {
-    what.as_ref().map_or_else(|| "nothing".to_owned(), ToString::to_string)
+pub fn or_nothing(what: &Option<impl Say>) -> Phrase {
+    what.as_ref().map_or_else(|| "nothing".into(), Say::said)
 }

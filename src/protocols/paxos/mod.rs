@@ -295,7 +295,7 @@ impl Protocol for Paxos {
         Tolerance::asynchronous(fault)
     }
 
-    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<String> {
+    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<Phrase> {
         sizes::refuses(nodes, settings)
     }
 
@@ -308,27 +308,27 @@ impl Protocol for Paxos {
     }
 
     /// Parses an initial disk such as `attempted 11 promised 23 accepted 11:a`. Every part is optional.
-    fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Disk, String> {
+    fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Disk, Phrase> {
         const FORM: &str = "attempted BALLOT, promised BALLOT and accepted BALLOT:VALUE";
         let mut disk = Disk::default();
         for pair in words.chunks(2) {
-            let [what, of] = pair else { return Err(FORM.to_owned()) };
+            let [what, of] = pair else { return Err(FORM.into()) };
             match *what {
                 "attempted" => disk.attempted = ballot_from(of, nodes)?,
                 "promised" => disk.promised = ballot_from(of, nodes)?,
                 "accepted" => {
                     let (ballot, value) = of.split_once(':').ok_or(FORM)?;
                     if value.is_empty() || value.len() > TEXT_BYTES_MAX {
-                        return Err(format!("a value of 1 to {TEXT_BYTES_MAX} bytes"));
+                        return Err(format!("a value of 1 to {TEXT_BYTES_MAX} bytes").into());
                     }
                     let ballot = ballot_from(ballot, nodes)?;
                     disk.accepted = Some(Proposal { ballot, value: Text::from(value) });
                 }
-                _ => return Err(FORM.to_owned()),
+                _ => return Err(FORM.into()),
             }
         }
         if disk.accepted.as_ref().is_some_and(|accepted| accepted.ballot > disk.promised) {
-            return Err("a promised ballot no lower than the one accepted in".to_owned());
+            return Err("a promised ballot no lower than the one accepted in".into());
         }
         Ok(disk)
     }
@@ -342,8 +342,8 @@ impl Protocol for Paxos {
     }
 }
 
-fn ballot_from(word: &str, nodes: u16) -> Result<Ballot, String> {
+fn ballot_from(word: &str, nodes: u16) -> Result<Ballot, Phrase> {
     // Parsed as `u32`, so that incrementing the round cannot overflow the `u64`.
     let ballot = word.parse().ok().and_then(|number| Ballot::from_number(number, nodes));
-    ballot.ok_or_else(|| format!("a ballot of n1 to n{nodes}, such as 22: round 2 of n2"))
+    ballot.ok_or_else(|| format!("a ballot of n1 to n{nodes}, such as 22: round 2 of n2").into())
 }

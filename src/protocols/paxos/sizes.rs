@@ -3,7 +3,7 @@
 use super::rules;
 use crate::model::ids::NodeId;
 use crate::model::view::{Formula, Quorum, intersecting_quorum};
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// The sizes of a cluster's roles and quorums.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -61,7 +61,7 @@ impl Sizes {
 
 /// The reason why a cluster cannot run with these settings, if any. Quorums that do not intersect are
 /// allowed, although they are unsafe.
-pub fn refuses(nodes: u16, settings: &[u32]) -> Option<String> {
+pub fn refuses(nodes: u16, settings: &[u32]) -> Option<Phrase> {
     let set = |setting_index: u8| settings[usize::from(setting_index)];
     let acceptors = match set(rules::ACCEPTORS) {
         0 => u32::from(nodes),
@@ -76,9 +76,9 @@ pub fn refuses(nodes: u16, settings: &[u32]) -> Option<String> {
     let (wanted, available, what, of) =
         too_many.into_iter().find(|(wanted, available, ..)| wanted > available)?;
     Some(match (available, of) {
-        (1, "nodes") => worded!("{0} {1} are asked for, but there is only 1 node", wanted, what),
-        (1, _) => worded!("{0} {1} are asked for, but there is only 1 acceptor", wanted, what),
-        _ => worded!(
+        (1, "nodes") => phrase!("{0} {1} are asked for, but there is only 1 node", wanted, what),
+        (1, _) => phrase!("{0} {1} are asked for, but there is only 1 acceptor", wanted, what),
+        _ => phrase!(
             "{0} {1} are asked for, but there are only {2} {3}",
             wanted,
             what,
@@ -101,13 +101,13 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
     vec![
         Formula {
             text: "|Q1| + |Q2| > n",
-            filled: format!("{q1} + {q2} > {count}"),
+            filled: format!("{q1} + {q2} > {count}").into(),
             voters: nodes,
             holds: meets,
             meaning: if meets {
                 "Whoever proposes next hears from an acceptor that accepted what was chosen.".into()
             } else {
-                worded!(
+                phrase!(
                     "A proposer may hear from nobody who knows what was chosen, and another value \
                      is chosen. The rule quorums-intersect makes it wait for {0|promise|promises}.",
                     needed
@@ -117,11 +117,11 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
         },
         Formula {
             text: "n ≥ 2f + 1",
-            filled: format!("{count} ≥ 2·{crashes} + 1"),
+            filled: format!("{count} ≥ 2·{crashes} + 1").into(),
             voters: nodes,
             // The larger of two intersecting quorums is at least a majority, so n ≥ 2f + 1 always holds.
             holds: true,
-            meaning: worded!(
+            meaning: phrase!(
                 "With f = {0|acceptor|acceptors} crashed the others still choose a value: {1} must \
                  promise, and {2} accept.",
                 crashes,
@@ -159,7 +159,7 @@ mod tests {
             let found = refuses(4, &settings(&set));
             match (why, found) {
                 (None, found) => assert_eq!(found, None),
-                (Some(why), found) => assert!(found.unwrap().contains(why), "{why}"),
+                (Some(why), found) => assert!(found.unwrap().as_str().contains(why), "{why}"),
             }
         }
     }
@@ -173,6 +173,6 @@ mod tests {
         let found = formulas(4, &halves);
         assert_eq!((found[0].filled.as_str(), found[0].holds), ("2 + 2 > 4", false));
         assert_eq!((found[1].filled.as_str(), found[1].holds), ("4 ≥ 2·1 + 1", true));
-        assert!(found[0].meaning.contains("3 promises"));
+        assert!(found[0].meaning.as_str().contains("3 promises"));
     }
 }

@@ -10,7 +10,7 @@ use crate::model::operation::Text;
 use crate::model::view::{Field, LogCell, LogView, Meter, NodeView, Shape};
 use crate::protocol::Cluster;
 use stdx::sorted_map::SortedMap;
-use stdx::worded;
+use stdx::{Say, phrase};
 
 /// How many characters of a value fit in the short label drawn inside a node.
 const BADGE_CHARS_MAX: usize = 8;
@@ -31,8 +31,8 @@ pub fn node_view(node: &Node) -> NodeView {
     if let Some(value) = &node.learned {
         let is_accepted = node.disk.accepted.as_ref().is_some_and(|it| it.value == *value);
         view.badges.push(match is_accepted {
-            true => "chosen".to_owned(),
-            false => worded!("chosen {0}", clipped(value)),
+            true => "chosen".into(),
+            false => phrase!("chosen {0}", clipped(value)),
         });
         view.data.push(Field::new("chosen", value));
     }
@@ -54,7 +54,7 @@ pub fn node_view(node: &Node) -> NodeView {
         }
     }
     for (acceptor, proposal) in &node.heard {
-        view.volatile.push(Field::new(worded!("{0} accepted", acceptor), proposal));
+        view.volatile.push(Field::new(phrase!("{0} accepted", acceptor), proposal));
     }
     if !node.requests.is_empty() {
         view.volatile.push(Field::new("clients waiting", node.requests.len()));
@@ -71,10 +71,11 @@ fn disk_fields(disk: &Disk, learned: Option<&Text>) -> NodeView {
     let cell = |accepted: &Proposal| LogCell {
         index: 1,
         period: accepted.ballot.number(),
-        text: accepted.value.to_string(),
+        text: accepted.value.said(),
         committed: learned == Some(&accepted.value),
     };
-    let badge = |accepted: &Proposal| format!("{}:{}", accepted.ballot, clipped(&accepted.value));
+    let badge =
+        |accepted: &Proposal| format!("{}:{}", accepted.ballot, clipped(&accepted.value)).into();
     NodeView {
         period: disk.promised.number(),
         badges: disk.accepted.iter().map(badge).collect(),

@@ -13,7 +13,7 @@ use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::bank::figure as bank;
 use crate::protocols::bank::{COORDINATOR, Shard, State, Tx, Vote, participants_of_a_transfer};
 use crate::protocols::parts::{self, row};
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 type Seen<'a> = Observation<'a, PaxosCommit>;
 
@@ -34,8 +34,8 @@ pub fn node_picture(local: &LocalState<'_, PaxosCommit>) -> NodePicture {
     let mut picture = bank::node_picture(local.owner.node, &local.disk.shard, reads);
     let Some(node) = local.node else { return picture };
     match node.leading.keys().next() {
-        Some(_) if node.coordinates => picture.activity = "counts votes".to_owned(),
-        Some(tx) => picture.activity = worded!("wants to end {0}", tx),
+        Some(_) if node.coordinates => picture.activity = "counts votes".into(),
+        Some(tx) => picture.activity = phrase!("wants to end {0}", tx),
         None => {}
     }
     picture
@@ -66,13 +66,15 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     }
     let heading = |it: &Instance| {
         let id = it.participant;
-        let chosen = (!it.holders.is_empty()).then(|| worded!("{0}’s: chosen", id));
-        Label::new(chosen.into_iter().chain([worded!("{0}’s vote", id), id.to_string()]).collect())
+        let chosen = (!it.holders.is_empty()).then(|| phrase!("{0}’s: chosen", id));
+        Label::new(chosen.into_iter().chain([phrase!("{0}’s vote", id), id.said()]).collect())
     };
     let columns = instances.iter().map(heading).collect();
     let name = "Paxos instance:".to_owned();
     let chosen = instances.iter().map(|it| !it.holders.is_empty()).collect();
-    figure.parts.push(Headings { name, columns, chosen, ..Headings::default() }.into());
+    figure
+        .parts
+        .push(Headings { name: name.into(), columns, chosen, ..Headings::default() }.into());
     figure.parts.extend(majorities(&instances, acceptors));
     let is_committed =
         tx.is_some_and(|tx| shards.iter().any(|it| it.state(tx) == Some(State::Committed)));
@@ -123,7 +125,7 @@ fn majorities(instances: &[Instance], acceptors: NodeSet) -> Vec<Part> {
     let common = instances.iter().fold(acceptors, |all, it| all.intersection(it.holders));
     if !instances.is_empty() && is_majority(common.len(), acceptors) {
         let group = Group::new("a majority", common);
-        return vec![Group { note: "of acceptors has every vote".to_owned(), ..group }.into()];
+        return vec![Group { note: "of acceptors has every vote".into(), ..group }.into()];
     }
     let held = (1..).zip(instances).filter(|(_, it)| !it.holders.is_empty());
     held.map(|(index, it)| Group { index: Some(index), ..Group::new("", it.holders) }.into())
@@ -146,8 +148,7 @@ fn verdict(instances: &[Instance], acceptors: NodeSet, is_committed: bool) -> Op
     } else {
         ("every yes is chosen: commit", MarkState::Settled)
     };
-    let mark =
-        Mark::new(name.to_owned(), instances.len() as u64, &["dashed: not known to be chosen"]);
+    let mark = Mark::new(name.into(), instances.len() as u64, &["dashed: not known to be chosen"]);
     (!instances.is_empty()).then_some(Mark { state, ..mark }.into())
 }
 
@@ -182,17 +183,18 @@ fn head(
         || (node.is_none() && (successor.is_some() || seen.ids().any(follows_another)));
     let leads = if id == COORDINATOR { !is_replaced } else { successor == Some(id) };
     let role = match (id == COORDINATOR, leads) {
-        (true, true) => "leader",
-        (true, false) => "old leader",
-        (false, true) => "new leader",
-        _ => other_role.unwrap_or(&own.status),
+        (true, true) => Some("leader"),
+        (true, false) => Some("old leader"),
+        (false, true) => Some("new leader"),
+        _ => other_role,
     };
-    let status = ballot().map_or_else(|| role.to_owned(), |it| worded!("leads ballot {0}", it));
+    let role = role.map_or_else(|| own.status.said(), Phrase::from);
+    let status = ballot().map_or_else(|| role.clone(), |it| phrase!("leads ballot {0}", it));
     let is_hub = successor.unwrap_or(COORDINATOR) == id;
     let mut tile = parts::tile(id, 0, &status, Vec::new());
     // "Crashed" takes the place of the status.
     if id == COORDINATOR && node.is_none() {
-        tile.set_chip(role.to_owned(), 0);
+        tile.set_chip(role, 0);
     }
     Tile { leads: Some(leads || ballot().is_some()), is_hub, ..tile }
 }
@@ -201,28 +203,31 @@ fn head(
 fn outcome(seen: &Seen<'_>, id: NodeId, tx: Option<Tx>) -> Part {
     let shard = &seen.disk(id).shard;
     let account = bank::account_rows(shard).pop().and_then(|it| match it.state {
-        CellState::Locked => Some(worded!("{0}, locked", it.text)),
+        CellState::Locked => Some(phrase!("{0}, locked", it.text)),
         CellState::Missing if tx.is_some() => None,
         _ => Some(it.text),
     });
-    let about: Vec<String> = tx.map(|tx| tx.to_string()).into_iter().chain(account).collect();
+    let about: Vec<Phrase> = tx.map(|tx| tx.said()).into_iter().chain(account).collect();
     let state = tx.map_or("idle", |tx| shard.state(tx).map_or("–", State::word));
     let outcome = tx.and_then(|tx| bank::outcome(shard.state(tx)?));
-    parts::table(1, vec![Row { outcome, ..row(state, &about.join(" · "), 0, CellState::Settled) }])
+    parts::table(
+        1,
+        vec![Row { outcome, ..row(state, Phrase::join(about, " · "), 0, CellState::Settled) }],
+    )
 }
 
 fn no_vote(index: u64) -> Entry {
-    Entry::new(index, "nothing".to_owned(), 0, CellState::Missing)
+    Entry::new(index, "nothing".into(), 0, CellState::Missing)
 }
 
 /// What an acceptor holds in one instance, and a promise that it has given since.
 fn accepted(seen: &Seen<'_>, id: NodeId, instance: &Instance, index: u64) -> Entry {
     let own = held(seen, id, instance.tx, instance.participant);
-    let mut notes: Vec<String> =
-        own.iter().map(|(ballot, _)| worded!("ballot {0}", ballot)).collect();
+    let mut notes: Vec<Phrase> =
+        own.iter().map(|(ballot, _)| phrase!("ballot {0}", ballot)).collect();
     let promised = seen.disk(id).acceptors.get(&instance.tx).map(|it| it.promised);
     let promised = promised.filter(|it| *it > own.map_or(Ballot::ZERO, |(ballot, _)| ballot));
-    notes.extend(promised.map(|it| worded!("promised {0}", it)));
+    notes.extend(promised.map(|it| phrase!("promised {0}", it)));
     let cell = own.map_or_else(
         || no_vote(index),
         |(_, vote)| {
@@ -234,10 +239,10 @@ fn accepted(seen: &Seen<'_>, id: NodeId, instance: &Instance, index: u64) -> Ent
             // Only a yes has the transaction's colour, so that the two votes differ at a glance.
             let (text, period) =
                 if vote.is_ok() { ("yes", instance.tx.0.into()) } else { ("no", 0) };
-            Entry::new(index, text.to_owned(), period, state)
+            Entry::new(index, text.into(), period, state)
         },
     );
-    Entry { note: notes.join(" · "), ..cell }
+    Entry { note: Phrase::join(notes, " · "), ..cell }
 }
 
 /// True if a node knows that a vote is chosen: from the outcome, or as a leader that has counted a majority.

@@ -6,7 +6,7 @@ use crate::model::ids::{NodeId, NodeSet};
 use crate::model::view::{Field, MessageLabel};
 use crate::protocol::{MessageKind, Request, Tone};
 use crate::protocols::bank::{Tx, Vote};
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -115,21 +115,21 @@ impl Message {
             Message::Prepare { request, participants, .. } => {
                 fields.push(Field::new("operation", &request.operation));
                 fields.push(Field::new("participants", participants));
-                worded!("{0} prepare", tx)
+                phrase!("{0} prepare", tx)
             }
             Message::Phase1a { ballot, .. } => {
                 fields.push(Field::new("ballot", ballot));
-                worded!("{0} ballot {1}?", tx, ballot)
+                phrase!("{0} ballot {1}?", tx, ballot)
             }
             Message::Phase1b { ballot, accepted, .. } => {
                 fields.push(Field::new("ballot", ballot));
                 fields.extend(accepted.iter().map(|(instance, (ballot, vote))| {
                     Field::new(
-                        worded!("accepted for {0}", instance),
-                        worded!("{0} in ballot {1}", word(*vote), ballot),
+                        phrase!("accepted for {0}", instance),
+                        phrase!("{0} in ballot {1}", word(*vote), ballot),
                     )
                 }));
-                worded!("{0} promise {1}", tx, ballot)
+                phrase!("{0} promise {1}", tx, ballot)
             }
             Message::Phase2a { instance, ballot, vote, .. }
             | Message::Phase2b { instance, ballot, vote, .. } => {
@@ -138,14 +138,14 @@ impl Message {
                 fields.push(Field::new("value", word(*vote)));
                 let sign = if vote.is_ok() { "yes" } else { "no" };
                 match self {
-                    Message::Phase2a { .. } => worded!("{0} {1} {2}", tx, instance, sign),
-                    _ => worded!("{0} ack {1} {2}", tx, instance, sign),
+                    Message::Phase2a { .. } => phrase!("{0} {1} {2}", tx, instance, sign),
+                    _ => phrase!("{0} ack {1} {2}", tx, instance, sign),
                 }
             }
             Message::Decision { commit, .. } => {
                 let words = if *commit { "commit" } else { "abort" };
                 fields.push(Field::new("decision", words));
-                worded!("{0} {1}", tx, words)
+                Phrase::field(&tx, &words)
             }
         };
         MessageLabel { short, fields }

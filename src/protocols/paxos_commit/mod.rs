@@ -60,7 +60,7 @@ use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Answer, Cluster, Context, Protocol, Request, Sheet, TimerKind};
 use consistency::Model;
-use stdx::{Phrase, worded};
+use stdx::{Phrase, phrase};
 
 /// A node leads what it hears nothing of.
 pub const IN_DOUBT: TimerId = TimerId(0);
@@ -290,11 +290,11 @@ impl Protocol for PaxosCommit {
         Tolerance::asynchronous(fault)
     }
 
-    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<String> {
+    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<Phrase> {
         let acceptors = state::acceptor_count(settings);
         if acceptors > u32::from(nodes) {
             let faults = acceptors / 2;
-            return Some(worded!(
+            return Some(phrase!(
                 "to survive F = {0|crash|crashes} takes 2F + 1 = {1|acceptor|acceptors}, and there \
                  are {2|node|nodes}",
                 faults,
@@ -311,9 +311,9 @@ impl Protocol for PaxosCommit {
         let count = bank::participants_of_a_transfer(nodes, settings);
         let meaning = if faults == 0 {
             "The one acceptor is n1: this is two-phase commit, and it blocks while n1 is crashed."
-                .to_owned()
+                .into()
         } else {
-            worded!(
+            phrase!(
                 "{0|acceptor chooses|acceptors choose} a vote; any {1} that a later leader asks share \
                  one with them, and {2} may be crashed.",
                 majority,
@@ -324,7 +324,7 @@ impl Protocol for PaxosCommit {
         vec![
             Formula {
                 text: "acceptors = 2F + 1",
-                filled: format!("{acceptors} = 2 \u{b7} {faults} + 1"),
+                filled: format!("{acceptors} = 2 \u{b7} {faults} + 1").into(),
                 voters: acceptors as u16,
                 holds: true,
                 meaning,
@@ -338,12 +338,13 @@ impl Protocol for PaxosCommit {
                 filled: format!(
                     "{} = 2 \u{b7} {count} \u{b7} ({acceptors} + 1)",
                     2 * count * (acceptors + 1)
-                ),
+                )
+                .into(),
                 holds: true,
                 meaning:
                     "Prepare and decision to each of the P participants, each vote to each of \
                           the A acceptors and on to n1; less those that stay within a node."
-                        .to_owned(),
+                        .into(),
                 quorums: Vec::new(),
                 voters: 0,
             },
@@ -358,7 +359,7 @@ impl Protocol for PaxosCommit {
     }
 
     /// `a=100 b=50`: the accounts of a shard.
-    fn parse_disk(&self, words: &[&str], _: u16) -> Result<Disk, String> {
+    fn parse_disk(&self, words: &[&str], _: u16) -> Result<Disk, Phrase> {
         Ok(Disk { shard: bank::parse_accounts(words)?, ..Disk::default() })
     }
 

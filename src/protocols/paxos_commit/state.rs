@@ -39,6 +39,8 @@ impl fmt::Display for Ballot {
     }
 }
 
+stdx::said_as_printed!(Ballot);
+
 /// The accepted vote of each participant's instance, and its ballot.
 pub type Accepted = SortedMap<NodeId, (Ballot, Vote)>;
 

@@ -4,7 +4,7 @@ use super::message::word;
 use super::state::{Acceptor, Disk, Node};
 use crate::model::view::{Field, NodeView, Shape};
 use crate::protocols::bank::{self, State, Tx};
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// A running node.
 pub fn node_view(node: &Node) -> NodeView {
@@ -20,12 +20,12 @@ pub fn node_view(node: &Node) -> NodeView {
     }
     view.volatile = vec![Field::new("role", view.role)];
     for (tx, leading) in &node.leading {
-        view.volatile.push(Field::new(worded!("{0} ballot", tx), leading.ballot));
+        view.volatile.push(Field::new(phrase!("{0} ballot", tx), leading.ballot));
         if !leading.proposes {
-            view.volatile.push(Field::new(worded!("{0} promised by", tx), leading.promised));
+            view.volatile.push(Field::new(phrase!("{0} promised by", tx), leading.promised));
         }
         for (instance, (vote, by)) in &leading.accepted {
-            let words = worded!("{0} at {1}", word(*vote), by);
+            let words = phrase!("{0} at {1}", word(*vote), by);
             view.volatile.push(Field::new(format!("{tx} {instance}"), words));
         }
     }
@@ -34,7 +34,7 @@ pub fn node_view(node: &Node) -> NodeView {
     }
     // The role may say it already.
     if let Some((tx, record)) = first.filter(|(_, record)| record.state.word() != view.role) {
-        view.badges.insert(0, worded!("{0} {1}", tx, record.state.word()));
+        view.badges.insert(0, Phrase::field(&tx, &record.state.word()));
     }
     view.badges.truncate(3);
     view
@@ -46,19 +46,19 @@ pub fn disk_view(disk: &Disk) -> NodeView {
     // Accepted votes matter until the decision is known.
     let is_open = |tx: Tx| !disk.shard.state(tx).is_some_and(State::is_decided);
     for (tx, acceptor) in disk.acceptors.iter().filter(|(tx, _)| is_open(**tx)) {
-        view.durable.push(Field::new(worded!("{0} promised", tx), acceptor.promised));
-        view.durable.push(Field::new(worded!("{0} accepted", tx), accepted(acceptor)));
+        view.durable.push(Field::new(phrase!("{0} promised", tx), acceptor.promised));
+        view.durable.push(Field::new(phrase!("{0} accepted", tx), accepted(acceptor)));
     }
     view
 }
 
-fn accepted(acceptor: &Acceptor) -> String {
-    let mut text = String::new();
-    for (instance, (ballot, vote)) in &acceptor.accepted {
-        if !text.is_empty() {
-            text.push_str(" \u{b7} ");
-        }
-        text.push_str(&worded!("{0} {1} in {2}", instance, word(*vote), ballot));
+fn accepted(acceptor: &Acceptor) -> Phrase {
+    let votes = acceptor.accepted.iter();
+    let votes = votes
+        .map(|(instance, (ballot, vote))| phrase!("{0} {1} in {2}", instance, word(*vote), ballot));
+    if acceptor.accepted.is_empty() {
+        "nothing".into()
+    } else {
+        Phrase::join(votes.collect(), " · ")
     }
-    if text.is_empty() { "nothing".to_owned() } else { text }
 }

@@ -11,7 +11,7 @@ use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::arrows;
 use crate::protocols::parts::{self, row};
 use crate::protocols::role_names::role_names;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 type Seen<'a> = Observation<'a, PrimaryBackup>;
 
@@ -30,12 +30,12 @@ const NUMBERS: [u16; 7] = [0, 0, 1, 4, 5, 0, 0];
 pub fn node_picture(local: &LocalState<'_, PrimaryBackup>) -> NodePicture {
     let (id, disk) = (local.owner.node, local.disk);
     let (status, activity) = match disk.view.primary {
-        Some(primary) if id == VIEW_SERVICE => ("view service", worded!("lets {0} lead", primary)),
-        None if id == VIEW_SERVICE => ("view service", "picks a leader".to_owned()),
-        Some(primary) if primary == id => ("primary", "leads".to_owned()),
-        _ if !disk.view.backups.contains(id) => ("idle", "stands by".to_owned()),
-        Some(primary) if disk.is_acknowledged() => ("backup", worded!("copies {0}", primary)),
-        _ => ("backup, uninitialised", "waits for a copy".to_owned()),
+        Some(primary) if id == VIEW_SERVICE => ("view service", phrase!("lets {0} lead", primary)),
+        None if id == VIEW_SERVICE => ("view service", "picks a leader".into()),
+        Some(primary) if primary == id => ("primary", "leads".into()),
+        _ if !disk.view.backups.contains(id) => ("idle", "stands by".into()),
+        Some(primary) if disk.is_acknowledged() => ("backup", phrase!("copies {0}", primary)),
+        _ => ("backup, uninitialised", "waits for a copy".into()),
     };
     let stable = local.node.map_or(0, |node| view::stable(&node.role));
     let entries = parts::last_entries(disk.history.last(), parts::LOG_CELLS_MAX, &|index| {
@@ -43,7 +43,7 @@ pub fn node_picture(local: &LocalState<'_, PrimaryBackup>) -> NodePicture {
         let state = if index <= stable { CellState::Settled } else { CellState::Open };
         Some(Entry::new(index, update.change.brief(), update.view, state))
     });
-    NodePicture::new(status, local.node.map_or("", |_| &activity))
+    NodePicture::new(status, local.node.map(|_| activity).unwrap_or_default())
         .with_tally(
             local.node.and_then(|node| acks(node, local.owner.settings)).unwrap_or_default(),
         )
@@ -55,9 +55,9 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         seen.ids().filter(|id| *id != VIEW_SERVICE && seen.disk(*id).view.primary == Some(*id));
     let latest = primaries.max_by_key(|id| seen.disk(*id).view.number);
     let summary = match latest.map(|id| (id, seen.node(id), seen.disk(id).view.number)) {
-        None => "No server is the primary.".to_owned(),
-        Some((id, None, view)) => worded!("{0}, the primary of view {1}, has crashed.", id, view),
-        Some((id, _, view)) => worded!("{0} is the primary of view {1}.", id, view),
+        None => "No server is the primary.".into(),
+        Some((id, None, view)) => phrase!("{0}, the primary of view {1}, has crashed.", id, view),
+        Some((id, _, view)) => phrase!("{0} is the primary of view {1}.", id, view),
     };
     let names = role_names(&["view service"], seen.history(), &[]);
     if seen.is_large() {
@@ -90,10 +90,10 @@ fn primary_of(node: &Node) -> Option<&Primary> {
     Some(primary)
 }
 
-fn tile(id: NodeId, disk: &Disk, tier: u16, status: &str, parts: Vec<Part>) -> Tile {
+fn tile(id: NodeId, disk: &Disk, tier: u16, status: impl Say, parts: Vec<Part>) -> Tile {
     let mut tile = parts::tile(id, tier, status, parts);
     if disk.view.number > 0 {
-        tile.set_chip(worded!("view {0}", disk.view.number), disk.view.number);
+        tile.set_chip(phrase!("view {0}", disk.view.number), disk.view.number);
     }
     tile
 }
@@ -124,7 +124,7 @@ fn server(seen: &Seen<'_>, id: NodeId, latest: Option<NodeId>) -> Tile {
     if disk.view.primary == Some(id) {
         let is_deposed = seen.disk(VIEW_SERVICE).view.primary.is_some_and(|other| other != id)
             && seen.disk(VIEW_SERVICE).view.number > disk.view.number;
-        let status = if is_deposed { "thinks it is primary" } else { &own.status };
+        let status = if is_deposed { "thinks it is primary" } else { own.status.as_str() };
         return tile(id, disk, 0, status, vec![table, own.tally.into()]);
     }
     tile(id, disk, 1, &own.status, vec![table])
@@ -251,9 +251,9 @@ fn steps(seen: &Seen<'_>, node: Option<&Node>) -> Vec<Step> {
     let is_idle = present == 1;
     for (index, step) in steps.iter_mut().enumerate() {
         if primary.waiting.is_empty() && backups.is_empty() && matches!(index, 0 | 3 | 4) {
-            "no backup".clone_into(&mut step.note);
+            step.note = "no backup".into();
         } else if present > 2 && is_read && matches!(index, 2 | 3) {
-            "not for a read".clone_into(&mut step.note);
+            step.note = "not for a read".into();
         } else if index < present || (index == present && !is_idle) {
             step.state = if index == present { StepState::Current } else { StepState::Done };
         }
@@ -262,15 +262,15 @@ fn steps(seen: &Seen<'_>, node: Option<&Node>) -> Vec<Step> {
 }
 
 /// The text under the figure's "acknowledge" step: how many backups must confirm before the primary replies.
-fn reply_note(seen: &Seen<'_>, node: Option<&Node>) -> String {
+fn reply_note(seen: &Seen<'_>, node: Option<&Node>) -> Phrase {
     // Without a running primary, assume that every node but the view service and one primary is a backup.
     let possible = u32::from(seen.node_count().saturating_sub(2));
     let backups = node.map_or(possible, |it| it.disk.view.backups.len()).max(1);
     let is_alone = node.and_then(primary_of).is_some_and(|it| it.is_alone.0);
     match rules::needed(seen.settings(), backups, is_alone) {
-        0 => "it replies without waiting".to_owned(),
-        needed if needed >= backups => "all confirm, then it replies".to_owned(),
-        1 => "one confirms, then it replies".to_owned(),
-        needed => worded!("{0} confirm, then it replies", needed),
+        0 => "it replies without waiting".into(),
+        needed if needed >= backups => "all confirm, then it replies".into(),
+        1 => "one confirms, then it replies".into(),
+        needed => phrase!("{0} confirm, then it replies", needed),
     }
 }

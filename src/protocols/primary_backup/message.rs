@@ -9,7 +9,7 @@ use crate::model::ids::NodeSet;
 use crate::model::view::{Field, MessageLabel};
 use crate::protocol::{MessageKind, Tone};
 use stdx::added::Added;
-use stdx::worded;
+use stdx::phrase;
 
 /// A message between nodes.
 #[derive(Clone, Debug, Hash)]
@@ -124,42 +124,41 @@ impl Message {
                     fields.push(Field::new("disk", "new"));
                 }
                 let short = match (is_new.0, acknowledged) {
-                    (true, _) => "new disk".to_owned(),
-                    (false, true) => worded!("ping, view {0} ✓", view),
-                    (false, false) => "ping".to_owned(),
+                    (true, _) => "new disk".into(),
+                    (false, true) => phrase!("ping, view {0} ✓", view),
+                    (false, false) => "ping".into(),
                 };
                 MessageLabel { short, fields }
             }
             Message::View { view, .. } => {
-                MessageLabel { short: worded!("view {0}", view.number), fields: view_fields(view) }
+                MessageLabel { short: phrase!("view {0}", view.number), fields: view_fields(view) }
             }
             Message::Initialise { view, state, .. } => {
                 let mut fields = view_fields(view);
                 fields.push(Field::new("updates in the state", state.last()));
-                MessageLabel { short: worded!("state {0}", state.last()), fields }
+                MessageLabel { short: phrase!("state {0}", state.last()), fields }
             }
             Message::Notify { view, after, updates, .. } => {
                 let short = match &updates[..] {
-                    [] => "still?".to_owned(),
+                    [] => "still?".into(),
                     [update] => update.change.brief(),
-                    _ => worded!("index {0}–{1}", after + 1, after + updates.len() as u64),
+                    _ => phrase!("index {0}–{1}", after + 1, after + updates.len() as u64),
                 };
                 let mut fields = vec![Field::new("view", view), Field::new("after index", after)];
                 fields.extend((after + 1..).zip(updates).map(|(index, update)| {
-                    Field::new(worded!("update {0}", index), &update.change)
+                    Field::new(phrase!("update {0}", index), &update.change)
                 }));
                 MessageLabel { short, fields }
             }
             Message::Acknowledge { view, place, .. } => MessageLabel {
-                short: worded!("has {0}", place),
+                short: phrase!("has {0}", place),
                 fields: vec![Field::new("view", view), Field::new("holds up to index", place)],
             },
-            Message::Inquire { view } => MessageLabel {
-                short: "has what?".to_owned(),
-                fields: vec![Field::new("view", view)],
-            },
+            Message::Inquire { view } => {
+                MessageLabel { short: "has what?".into(), fields: vec![Field::new("view", view)] }
+            }
             Message::Report { view, held } => MessageLabel {
-                short: worded!("has {0}", held.place),
+                short: phrase!("has {0}", held.place),
                 fields: vec![
                     Field::new("view", view),
                     Field::new("acknowledged view", held.acknowledged),

@@ -370,9 +370,9 @@ impl Protocol for PrimaryBackup {
         Tolerance::UpTo(is_copied.into())
     }
 
-    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<String> {
+    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<Phrase> {
         if nodes == 1 {
-            return Some("n1 is the view service, so the primary needs a second node".to_owned());
+            return Some("n1 is the view service, so the primary needs a second node".into());
         }
         numbers::refuses(nodes, settings)
     }
@@ -387,7 +387,7 @@ impl Protocol for PrimaryBackup {
 
     /// Parses an initial disk such as `view 2 n2 n3 n4 log 1:x=5 …`: the number, primary and backups of an
     /// acknowledged view, then the updates as `VIEW:KEY=VALUE`. Both parts are optional.
-    fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Disk, String> {
+    fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Disk, Phrase> {
         const FORM: &str = "view NUMBER PRIMARY BACKUP …, and log VIEW:KEY=VALUE …";
         let mut disk = Disk::default();
         let (view, log) = match words.iter().position(|word| *word == "log") {
@@ -405,13 +405,13 @@ impl Protocol for PrimaryBackup {
                         .ok_or_else(|| format!("a server from n2 to n{nodes}"))?;
                     match disk.view.primary {
                         None => disk.view.primary = Some(server),
-                        Some(primary) if primary == server => return Err(FORM.to_owned()),
+                        Some(primary) if primary == server => return Err(FORM.into()),
                         Some(_) => disk.view.backups.insert(server),
                     }
                 }
                 disk.view.primary.ok_or(FORM)?;
             }
-            _ => return Err(FORM.to_owned()),
+            _ => return Err(FORM.into()),
         }
         for word in log {
             let (number, rest) = word.split_once(':').ok_or(FORM)?;

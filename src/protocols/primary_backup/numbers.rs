@@ -2,34 +2,33 @@
 
 use super::rules;
 use crate::model::view::Formula;
-use stdx::{Phrase, phrase, worded};
+use stdx::{Phrase, phrase};
 
 fn setting(settings: &[u32], id: u8) -> u32 {
     settings[usize::from(id)]
 }
 
 /// The reason why a cluster cannot run with these settings, if any.
-pub fn refuses(nodes: u16, settings: &[u32]) -> Option<String> {
+pub fn refuses(nodes: u16, settings: &[u32]) -> Option<Phrase> {
     let setting = |id: u8| setting(settings, id);
     let most = u32::from(nodes).saturating_sub(2);
     if setting(rules::BACKUPS).max(setting(rules::LEAST_BACKUPS)) > most {
-        return Some(worded!(
+        return Some(phrase!(
             "at most {0|backup|backups}: of {1|node|nodes} n1 is the view service and one is primary",
             most,
             nodes
         ));
     }
     if setting(rules::SYNCHRONY) == rules::SEMI_SYNCHRONOUS && most == 0 {
-        return Some("semi-synchronous waits for one backup, and 2 nodes have none".to_owned());
+        return Some("semi-synchronous waits for one backup, and 2 nodes have none".into());
     }
     if setting(rules::BACKUPS) > 0 && setting(rules::LEAST_BACKUPS) > setting(rules::BACKUPS) {
         return Some(
-            "`least-backups` no larger than `backups`, or nothing is ever answered".to_owned(),
+            "`least-backups` no larger than `backups`, or nothing is ever answered".into(),
         );
     }
     (setting(rules::DEAD_MS) <= setting(rules::PING_MS)).then(|| {
-        "`dead-after` must be longer than `ping`, or every server is dead between two pings"
-            .to_owned()
+        "`dead-after` must be longer than `ping`, or every server is dead between two pings".into()
     })
 }
 
@@ -44,12 +43,12 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
     let awaited = rules::needed(settings, f, falls_back);
     let least = setting(settings, rules::LEAST_BACKUPS);
     let serves = match least {
-        0 => worded!(
+        0 => phrase!(
             "while {0|backup is|backups are} in the view, one server is left to serve after \
              {0|crash|crashes}",
             f
         ),
-        _ => worded!(
+        _ => phrase!(
             "while {0|backup is|backups are} in the view, the service outlives {1|crash|crashes}: \
              {2|backup|backups} must be \
              left to acknowledge",
@@ -61,7 +60,7 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
     vec![
         Formula {
             text: "servers ≥ f + 1",
-            filled: format!("{servers} ≥ {f} + 1"),
+            filled: format!("{servers} ≥ {f} + 1").into(),
             holds: servers > f,
             meaning: serves,
             quorums: Vec::new(),
@@ -69,9 +68,9 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
         },
         Formula {
             text: "acknowledgements ≥ f",
-            filled: format!("{awaited} ≥ {f}"),
+            filled: format!("{awaited} ≥ {f}").into(),
             holds: awaited >= f,
-            meaning: durability(settings, f, awaited).english(),
+            meaning: durability(settings, f, awaited),
             quorums: Vec::new(),
             voters: 0,
         },

@@ -8,7 +8,7 @@ use crate::model::view::{
     Field, LOG_CELLS_MAX, LogCell, LogView, Meter, NodeView, Shape, WholeLog,
 };
 use crate::protocol::Cluster;
-use stdx::{Phrase, phrase, worded};
+use stdx::{Phrase, Say, phrase};
 
 /// What the page shows of a running node: its role, view, updates and replication progress.
 pub fn node_view(node: &Node) -> NodeView {
@@ -44,19 +44,19 @@ pub fn disk_view(disk: &Disk) -> NodeView {
     view
 }
 
-fn badges(disk: &Disk, is_acknowledged: bool) -> Vec<String> {
+fn badges(disk: &Disk, is_acknowledged: bool) -> Vec<Phrase> {
     if !disk.serves_views {
-        return vec![worded!("has {0}", disk.history.last())];
+        return vec![phrase!("has {0}", disk.history.last())];
     }
-    let Some(primary) = disk.view.primary else { return vec!["no view".to_owned()] };
+    let Some(primary) = disk.view.primary else { return vec!["no view".into()] };
     let mark = if is_acknowledged { "ack" } else { "no ack" };
     let backups = disk.view.backups;
     let who = if backups.is_empty() {
-        worded!("{0} alone", primary)
+        phrase!("{0} alone", primary)
     } else {
-        format!("{primary} + {backups}")
+        format!("{primary} + {backups}").into()
     };
-    vec![who, mark.to_owned()]
+    vec![who, mark.into()]
 }
 
 fn disk_fields(disk: &Disk, stable: u64) -> NodeView {
@@ -80,14 +80,14 @@ fn primary_steps(disk: &Disk, primary: &Primary) -> Vec<Field> {
     let backups = disk.view.backups;
     let missing = backups.without(primary.initialised);
     let initialise = if missing.is_empty() {
-        worded!("done: {0}", names(backups))
+        phrase!("done: {0}", names(backups))
     } else {
-        worded!("awaited: {0}", missing)
+        phrase!("awaited: {0}", missing)
     };
     let detect = match &primary.detected {
-        None => "nothing yet".to_owned(),
-        Some(operation) if operation.is_read() => worded!("{0}: no change", operation),
-        Some(operation) => worded!("{0}: a change", operation),
+        None => "nothing yet".into(),
+        Some(operation) if operation.is_read() => phrase!("{0}: no change", operation),
+        Some(operation) => phrase!("{0}: a change", operation),
     };
     let last = disk.history.last();
     let is_behind =
@@ -99,7 +99,7 @@ fn primary_steps(disk: &Disk, primary: &Primary) -> Vec<Field> {
     let mut fields = vec![
         Field::new("initialise", initialise),
         Field::new("detect", detect),
-        Field::new("update", update(disk).english()),
+        Field::new("update", update(disk)),
         Field::new("notify", notify),
         Field::new(
             "acknowledge",
@@ -122,7 +122,7 @@ fn backup_steps(disk: &Disk) -> Vec<Field> {
     let initialise = if is_ready { "done" } else { "awaited" };
     vec![
         Field::new("initialise", initialise),
-        Field::new("update", update(disk).english()),
+        Field::new("update", update(disk)),
         Field::new("acknowledge", if is_ready { disk.history.last() } else { 0 }),
     ]
 }
@@ -159,7 +159,7 @@ fn last_cells(history: &History, stable: u64) -> Vec<LogCell> {
     let cell = |(index, update): (u64, &std::sync::Arc<super::Update>)| LogCell {
         index,
         period: update.view,
-        text: update.change.to_string(),
+        text: update.change.said(),
         committed: index <= stable,
     };
     history.iter().skip((history.last() as usize).saturating_sub(LOG_CELLS_MAX)).map(cell).collect()

@@ -12,7 +12,7 @@ use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::arrows;
 use crate::protocols::copies::{self, Round};
 use crate::protocols::parts::{self, row};
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 type Seen<'a> = Observation<'a, Quorum>;
 
@@ -40,7 +40,7 @@ pub fn node_picture(local: &LocalState<'_, Quorum>) -> NodePicture {
             Phase::WritingBack { .. } => "repairs",
             Phase::Writing { .. } => "writes",
         };
-        picture.activity = worded!("{0} {1}", verb, round.operation.key());
+        picture.activity = Phrase::field(&verb, &round.operation.key());
         picture.tally = round.tally();
     }
     let mut add = |index, key: &str, versions: &[Version], hint_for| {
@@ -48,7 +48,7 @@ pub fn node_picture(local: &LocalState<'_, Quorum>) -> NodePicture {
             let text = values(std::slice::from_ref(version));
             let value = StoredValue::new(index, key, &text, version.stamp.period());
             let (note, is_absent) = (version.stamp.to_string(), version.value.is_none());
-            picture.values.push(StoredValue { note, is_absent, hint_for, ..value });
+            picture.values.push(StoredValue { note: note.into(), is_absent, hint_for, ..value });
         }
     };
     for (index, (key, versions)) in (1..).zip(&disk.data) {
@@ -77,8 +77,11 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         let own = node_picture(&seen.local(id));
         let rows = keys.iter().map(|key| copy(seen, &sizes, id, &own, key)).collect();
         let is_home = keys.is_empty() || keys.iter().any(|key| sizes.homes(key).contains(&id));
-        let role =
-            if is_home || !seen.disk(id).hints.is_empty() { &own.status } else { "not a replica" };
+        let role = if is_home || !seen.disk(id).hints.is_empty() {
+            own.status.said()
+        } else {
+            "not a replica".into()
+        };
         figure.tiles.push(copies::replica(id, role, parts::table(size, rows), &rounds));
     }
     let mut quorums = copies::quorums(&rounds, sizes.n);
@@ -87,8 +90,8 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         (&mut quorums, copies::compared(&rounds))
         && !asked.operation.is_read()
     {
-        write.name = worded!("write of {0}", written.operation.brief());
-        read.name = worded!("read before {0}", asked.operation.brief());
+        write.name = phrase!("write of {0}", written.operation.brief());
+        read.name = phrase!("read before {0}", asked.operation.brief());
     }
     let is_answered = match rounds.first().filter(|round| round.is_open && round.reads) {
         Some(read) => add_replier(&mut figure, &mut quorums[1], seen, read).is_some(),
@@ -109,7 +112,7 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         && write.nodes.iter().chain(&read.nodes).all(is_replica)
         && (write.nodes.len() + read.nodes.len()) as u32 > sizes.n
     {
-        let (title, text) = ("in both, because".to_owned(), "R + W > N".to_owned());
+        let (title, text) = ("in both, because".into(), "R + W > N".into());
         read.overlap = Some(Overlap { title, text });
     }
     // While a read is open, the write quorum's outline says all that the write's messages would.
@@ -143,7 +146,7 @@ fn add_late_writes(figure: &mut Picture, seen: &Seen<'_>, rounds: &[Round<'_>]) 
     if writes.any(|other| other.coordinator == write.coordinator) {
         return None;
     }
-    let text = worded!("{0}, late", format!("{key} = {value}"));
+    let text = phrase!("{0}, late", format!("{key} = {value}"));
     for id in seen.ids().filter(|id| !write.answered_by.contains(*id)) {
         let (from, text) = (write.coordinator, text.clone());
         figure.link_labels.push(LinkLabel { from, to: id, kind: WRITE, text, is_muted: true });
@@ -182,7 +185,7 @@ fn add_replier(
     let mut members = read.answered_by;
     members.insert(replier);
     group.nodes = members.iter().map(|id| id.0).collect();
-    group.note = worded!("R = {0}, one reply due", read.needed);
+    group.note = phrase!("R = {0}, one reply due", read.needed);
     if operations.len() == 1 {
         label_reply(figure, seen, read, replier);
     }
@@ -202,7 +205,7 @@ fn label_reply<'a>(
         step.received(replier).is_some_and(|it| it.0 == read.coordinator && it.1.kind() == READ)
     })?;
     if let Some(own) = copy(&asked).filter(|own| own.len() == 1 && own[0].value.is_some()) {
-        let text = worded!("has {0}", format!("{} {}", values(own), stamps(own)));
+        let text = phrase!("has {0}", format!("{} {}", values(own), stamps(own)));
         let (from, to) = (replier, read.coordinator);
         figure.link_labels.push(LinkLabel { from, to, kind: READ_REPLY, text, is_muted: false });
     }
@@ -215,12 +218,12 @@ fn siblings(picture: &NodePicture, key: &str) -> Option<StoredValue> {
     let versions = || picture.values.iter().filter(|value| value.index == first.index);
     let texts: Vec<&str> = versions().map(|value| &*value.text).collect();
     let (text, note) = match texts.len() {
-        _ if versions().all(|value| value.is_absent) => ("∅".to_owned(), "tombstone"),
-        1 => (first.text.clone(), &*first.note),
-        _ => (texts.join("|"), "siblings"),
+        _ if versions().all(|value| value.is_absent) => ("∅".into(), "tombstone".into()),
+        1 => (first.text.clone(), first.note.clone()),
+        _ => (texts.join("|"), "siblings".into()),
     };
     let colour = versions().map(|value| value.colour).max()?;
-    Some(StoredValue { key: key.to_owned(), text, note: note.to_owned(), colour, ..*first })
+    Some(StoredValue { key: key.into(), text, note, colour, ..*first })
 }
 
 /// A node's copy of a key, compared with the copies of all other nodes.
@@ -242,9 +245,9 @@ fn copy(seen: &Seen<'_>, sizes: &Sizes, id: NodeId, picture: &NodePicture, key: 
         own.iter().all(|version| !newest.iter().any(|it| it.stamp == version.stamp));
     let mut cell = copies::copy(&value, is_superseded);
     if let Some(home) = value.hint_for {
-        (cell.note, cell.state) = (worded!("hint for {0}", home), CellState::Open);
+        (cell.note, cell.state) = (phrase!("hint for {0}", home), CellState::Open);
     } else if !is_superseded && !has_all(own, &newest) {
-        (cell.note, cell.state) = ("concurrent".to_owned(), CellState::Open);
+        (cell.note, cell.state) = ("concurrent".into(), CellState::Open);
     }
     cell
 }

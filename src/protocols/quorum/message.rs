@@ -7,7 +7,7 @@ use crate::model::ids::NodeId;
 use crate::model::operation::Text;
 use crate::model::view::{Field, MessageLabel};
 use crate::protocol::{MessageKind, Tone};
-use stdx::{Phrase, phrase, worded};
+use stdx::{Phrase, phrase};
 
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -133,26 +133,26 @@ impl Message {
     pub fn label(&self) -> MessageLabel {
         let (short, fields) = match self {
             Message::Read { round, key } => {
-                (worded!("what is {0}?", key), vec![Field::new("key", key), round_field(*round)])
+                (phrase!("what is {0}?", key), vec![Field::new("key", key), round_field(*round)])
             }
             Message::ReadReply { round, versions } if versions.is_empty() => {
-                ("none".to_owned(), vec![Field::new("version", "none"), round_field(*round)])
+                ("none".into(), vec![Field::new("version", "none"), round_field(*round)])
             }
             Message::ReadReply { round, versions } => {
                 let mut fields = versions_fields(versions);
                 fields.push(round_field(*round));
-                (worded!("has {0}", values(versions)), fields)
+                (phrase!("has {0}", values(versions)), fields)
             }
             Message::Write { round, key, version } => {
-                (assignment(key, version).english(), version_fields(*round, key, version))
+                (assignment(key, version), version_fields(*round, key, version))
             }
             Message::Hint { round, key, version, home } => {
                 let mut fields = version_fields(*round, key, version);
                 fields.push(Field::new("for", home));
-                (phrase!("{0} for {1}", assignment(key, version), home).english(), fields)
+                (phrase!("{0} for {1}", assignment(key, version), home), fields)
             }
             Message::WriteReply { round, home } => {
-                ("ack".to_owned(), vec![Field::new("for", home), round_field(*round)])
+                ("ack".into(), vec![Field::new("for", home), round_field(*round)])
             }
             Message::Repair { key, versions }
             | Message::HandOff { key, versions }
@@ -162,12 +162,12 @@ impl Message {
                 if let Message::WriteBack { round, .. } = self {
                     fields.push(round_field(*round));
                 }
-                (worded!("{0}={1}", key, values(versions)), fields)
+                (phrase!("{0}={1}", key, values(versions)), fields)
             }
             Message::HandOffReply { key, stamps } => {
                 let words: Vec<String> = stamps.iter().map(Stamp::to_string).collect();
                 let fields = vec![Field::new("key", key), Field::new("versions", words.join("|"))];
-                ("home".to_owned(), fields)
+                ("home".into(), fields)
             }
         };
         MessageLabel { short, fields }
@@ -192,5 +192,5 @@ fn versions_fields(versions: &[Version]) -> Vec<Field> {
 }
 
 fn round_field(round: Round) -> Field {
-    Field::new("round", worded!("{0} since start {1}", round.number, round.start))
+    Field::new("round", phrase!("{0} since start {1}", round.number, round.start))
 }

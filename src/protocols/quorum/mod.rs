@@ -75,7 +75,7 @@ use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Cluster, Context, Protocol, Request, Sheet, TimerKind};
 use consistency::Model;
 use ring::Sizes;
-use stdx::{Phrase, worded};
+use stdx::{Phrase, phrase};
 
 /// A coordinator asks again whoever has not answered.
 pub const RETRANSMIT: TimerId = TimerId(0);
@@ -310,10 +310,10 @@ impl Protocol for Quorum {
         Tolerance::asynchronous(fault)
     }
 
-    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<String> {
+    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<Phrase> {
         let Sizes { nodes, n, r, w, .. } = Sizes::of(nodes, settings);
         if n > nodes {
-            return Some(worded!(
+            return Some(phrase!(
                 "N = {0|replica of a key needs|replicas of a key need} {1|node|nodes}, and there are {2}.",
                 n,
                 n,
@@ -321,7 +321,7 @@ impl Protocol for Quorum {
             ));
         }
         [("R", r), ("W", w)].into_iter().find(|(_, size)| *size > n).map(|(name, size)| {
-            worded!(
+            phrase!(
                 "{0} = {1} is more than the N = {2|node that holds|nodes that hold} a key: no answer ever.",
                 name,
                 size,
@@ -340,7 +340,7 @@ impl Protocol for Quorum {
 
     /// `3.n1:x=old …`: for each key a count, a node and a value: the vector with that one entry, or
     /// the timestamp with that node.
-    fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Disk, String> {
+    fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Disk, Phrase> {
         const FORM: &str = "COUNT.NODE:KEY=VALUE …, such as 3.n1:x=old";
         let mut disk = Disk::default();
         for word in words {

@@ -157,6 +157,8 @@ impl fmt::Display for Stamp {
     }
 }
 
+stdx::said_as_printed!(Stamp);
+
 /// A value with its stamp.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {

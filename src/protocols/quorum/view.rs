@@ -8,8 +8,8 @@ use crate::model::ids::NodeId;
 use crate::model::operation::Text;
 use crate::model::view::{self, Field, Formula, Meter, NodeView, Shape};
 use crate::protocol::Cluster;
+use stdx::phrase;
 use stdx::sorted_map::SortedSet;
-use stdx::worded;
 
 /// The most keys, or hints, that stand in the node itself.
 const BADGES_MAX: usize = 1;
@@ -31,12 +31,12 @@ pub fn node_view(node: &Node) -> NodeView {
     ];
     view.volatile.extend(node.operations.iter().map(operation_field));
     if let Some(made) = &node.made {
-        let words = worded!("{0} follows {1}", made.version.stamp, stamps(&made.follows));
+        let words = phrase!("{0} follows {1}", made.version.stamp, stamps(&made.follows));
         view.volatile.push(Field::new("last version made", words));
     }
     if let Some(answered) = &node.answered {
         let words =
-            worded!("{0}: version {1}", answered.request.operation, stamps(&answered.versions));
+            phrase!("{0}: version {1}", answered.request.operation, stamps(&answered.versions));
         view.volatile.push(Field::new("last answer", words));
     }
     view
@@ -51,16 +51,16 @@ fn disk_fields(disk: &Disk) -> NodeView {
     let mut durable = vec![Field::new("starts", disk.starts)];
     let mut badges = Vec::new();
     for (key, versions) in &disk.data {
-        badges.push(worded!("{0}={1}", key, values(versions)));
-        durable.push(Field::new(worded!("version of {0}", key), stamps(versions)));
+        badges.push(phrase!("{0}={1}", key, values(versions)));
+        durable.push(Field::new(phrase!("version of {0}", key), stamps(versions)));
     }
     badges.truncate(BADGES_MAX);
     for ((home, key), versions) in &disk.hints {
         if badges.len() < 2 * BADGES_MAX {
-            badges.push(worded!("{0}={1} for {2}", key, values(versions), home));
+            badges.push(phrase!("{0}={1} for {2}", key, values(versions), home));
         }
-        let words = worded!("{0}@{1}", values(versions), stamps(versions));
-        durable.push(Field::new(worded!("hint of {0} for {1}", key, home), words));
+        let words = phrase!("{0}@{1}", values(versions), stamps(versions));
+        durable.push(Field::new(phrase!("hint of {0} for {1}", key, home), words));
     }
     let all = disk.data.values().flatten();
     NodeView {
@@ -81,27 +81,27 @@ fn operation_field(operation: &Operation) -> Field {
     let asked = &operation.request.operation;
     let state = match &operation.phase {
         Phase::Reading(replies) => {
-            worded!("{0}: reads, heard {1}", asked, names(&mut replies.iter().map(|it| it.0)))
+            phrase!("{0}: reads, heard {1}", asked, names(&mut replies.iter().map(|it| it.0)))
         }
         Phase::Repairing(replies) => {
             let heard = names(&mut replies.iter().map(|it| it.0));
-            worded!("{0}: answered, repairs, heard {1}", asked, heard)
+            phrase!("{0}: answered, repairs, heard {1}", asked, heard)
         }
         Phase::WritingBack { found, replies } => {
             let is_there = |(_, told): &&(NodeId, Vec<Version>)| has_all(told, found);
             let current = names(&mut replies.iter().filter(is_there).map(|it| it.0));
-            worded!("{0}: repairs, up to date {1}", asked, current)
+            phrase!("{0}: repairs, up to date {1}", asked, current)
         }
         Phase::Writing { version, holders, is_answered } => {
             let copies =
-                worded!("{0} on {1}", version.stamp, names(&mut holders.iter().map(|it| it.1)));
+                phrase!("{0} on {1}", version.stamp, names(&mut holders.iter().map(|it| it.1)));
             match is_answered {
-                true => worded!("{0}: answered, writes {1}", asked, copies),
-                false => worded!("{0}: writes {1}", asked, copies),
+                true => phrase!("{0}: answered, writes {1}", asked, copies),
+                false => phrase!("{0}: writes {1}", asked, copies),
             }
         }
     };
-    Field::new(worded!("operation {0}", operation.number), state)
+    Field::new(phrase!("operation {0}", operation.number), state)
 }
 
 /// R + W > N and 2W > N, with the numbers.
@@ -109,20 +109,20 @@ pub fn formulas(sizes: Sizes) -> Vec<Formula> {
     let Sizes { n, r, w, is_sloppy, is_by_time, .. } = sizes;
     let quorum = |name: &'static str, size: u32| view::Quorum { name, size };
     let sloppy = |meaning: &str| {
-        worded!("{0}; but quorums are sloppy: stand-ins count, and need not meet anybody", meaning)
+        phrase!("{0}; but quorums are sloppy: stand-ins count, and need not meet anybody", meaning)
     };
     let formula = |text, filled, holds, meaning: &str, quorums| Formula {
         text,
         voters: n as u16,
         filled,
         holds,
-        meaning: if is_sloppy { sloppy(meaning) } else { meaning.to_owned() },
+        meaning: if is_sloppy { sloppy(meaning) } else { meaning.into() },
         quorums,
     };
     let mut formulas = vec![
         formula(
             "R + W > N",
-            format!("{r} + {w} > {n}"),
+            format!("{r} + {w} > {n}").into(),
             r + w > n,
             if r + w > n {
                 "any R nodes of a key share one with any W: a read meets the last completed put"
@@ -133,7 +133,7 @@ pub fn formulas(sizes: Sizes) -> Vec<Formula> {
         ),
         formula(
             "2W > N",
-            format!("2 · {w} > {n}"),
+            format!("2 · {w} > {n}").into(),
             2 * w > n,
             match (2 * w > n, is_by_time) {
                 (false, _) => "two puts at once can complete without any node that has met both",
@@ -146,7 +146,7 @@ pub fn formulas(sizes: Sizes) -> Vec<Formula> {
     if sizes.repairs_first {
         formulas.push(formula(
             "2R > N",
-            format!("2 · {r} > {n}"),
+            format!("2 · {r} > {n}").into(),
             2 * r > n,
             if 2 * r > n {
                 "two reads meet in a node: the later one finds what the earlier one answered"

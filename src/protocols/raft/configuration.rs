@@ -9,13 +9,11 @@
 //!
 //! Invariant: any two quorums of one configuration share a voter. Learners never count.
 
-use std::fmt;
-
 use super::{Raft, rules};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::protocol::Context;
 use stdx::sorted_map::SortedSet;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// The voting and non-voting members of the cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -93,15 +91,17 @@ fn is_majority(nodes: NodeSet, of: NodeSet) -> bool {
     nodes.intersection(of).len() > of.len() / 2
 }
 
-impl fmt::Display for Configuration {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl Say for Configuration {
+    fn said(&self) -> Phrase {
         let voters = match self.is_joint() {
-            true => worded!("{0} and {1}", self.outgoing, self.voters),
-            false => self.voters.to_string(),
+            true => phrase!("{0} and {1}", self.outgoing, self.voters),
+            false => self.voters.said(),
         };
         match self.learners.is_empty() {
-            true => f.write_str(&voters),
-            false => f.write_str(&worded!("{0}, learning {1}", voters, self.learners)),
+            true => voters.said(),
+            false => phrase!("{0}, learning {1}", voters, self.learners),
         }
     }
 }
+
+stdx::printed_as_said!(Configuration);

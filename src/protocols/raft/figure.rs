@@ -12,7 +12,7 @@ use crate::model::picture::{
 };
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::parts::last_entries;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 type Seen<'a> = Observation<'a, Raft>;
 
@@ -47,31 +47,32 @@ pub fn node_picture(local: &LocalState<'_, Raft>) -> NodePicture {
 /// the word "follower" (if it is a voter) or "leader" (unless it is transferring leadership).
 fn role(node: &Node) -> NodePicture {
     let configuration = &**node.configuration_up_to(u64::MAX).1;
-    let picture = NodePicture::new;
     match &node.role {
         Role::Follower if configuration.electorate().contains(node.id) => {
             match (node.leader, node.disk.voted_for) {
                 (Some(leader), _) if leader != node.id => {
-                    picture("follower", &worded!("follows {0}", leader))
+                    NodePicture::new("follower", &phrase!("follows {0}", leader))
                 }
                 (_, Some(other)) if other != node.id => {
-                    picture("follower", &worded!("voted for {0}", other))
+                    NodePicture::new("follower", &phrase!("voted for {0}", other))
                 }
-                _ => picture("follower", "waits for a leader"),
+                _ => NodePicture::new("follower", "waits for a leader"),
             }
         }
-        Role::Follower if configuration.learners.contains(node.id) => picture("", "learns the log"),
-        Role::Follower => picture("", "is no member"),
+        Role::Follower if configuration.learners.contains(node.id) => {
+            NodePicture::new("", "learns the log")
+        }
+        Role::Follower => NodePicture::new("", "is no member"),
         Role::PreCandidate { granted } => {
-            picture("", "pre-candidate").with_tally(tally(node, "pre-votes", *granted))
+            NodePicture::new("", "pre-candidate").with_tally(tally(node, "pre-votes", *granted))
         }
         Role::Candidate { granted } => {
             let votes = Tally { answer: YES, ..tally(node, "votes", *granted) };
-            picture("", "wants to lead").with_tally(votes)
+            NodePicture::new("", "wants to lead").with_tally(votes)
         }
         Role::Leader(leader) => match leader.transferee {
-            Some(target) => picture("", &worded!("hands over to {0}", target)),
-            None => picture("leader", "leads"),
+            Some(target) => NodePicture::new("", &phrase!("hands over to {0}", target)),
+            None => NodePicture::new("leader", "leads"),
         },
     }
 }
@@ -90,7 +91,7 @@ fn cell_of(index: u64, entry: &super::Entry, state: CellState) -> Entry {
     match &entry.command {
         Command::Blank => Entry::no_op(index, entry.term, state),
         Command::Request(it) => Entry::of_operation(index, &it.operation, entry.term, state),
-        Command::Configuration(it) => Entry::new(index, it.to_string(), entry.term, state),
+        Command::Configuration(it) => Entry::new(index, it.said(), entry.term, state),
     }
 }
 
@@ -132,7 +133,7 @@ pub fn figure(seen: &Seen<'_>, ghost: &Ghost) -> Picture {
         if has_data {
             let mut entries = Log::new("index", log(seen, id, own.entries, leader));
             if let Some(node) = seen.node(id).filter(|node| node.disk.log.last_index() > 1) {
-                entries.summary = worded!(
+                entries.summary = phrase!(
                     "{0|entry|entries}, commit index {1}",
                     node.disk.log.last_index(),
                     node.commit
@@ -154,7 +155,7 @@ pub fn figure(seen: &Seen<'_>, ghost: &Ghost) -> Picture {
                 from: voter,
                 to: winner,
                 kind: VOTE,
-                text,
+                text: text.into(),
                 is_muted: false,
             });
         }
@@ -174,7 +175,7 @@ pub fn figure(seen: &Seen<'_>, ghost: &Ghost) -> Picture {
         }
         figure.add_bystanders(seen.quiet_clients(|record| record.completion.is_none()));
     }
-    let mark = worded!("commit index {0}", commit);
+    let mark = phrase!("commit index {0}", commit);
     let mut cells = figure.tiles.iter().flat_map(Tile::entries);
     let has_conflict = cells.any(|cell| cell.state == CellState::Conflict);
     figure.parts.push(Mark::new(mark, commit, &LEGENDS[usize::from(!has_conflict)..]).into());
@@ -200,7 +201,7 @@ fn leading<'a>(seen: &Seen<'a>) -> Option<&'a Node> {
     leader
 }
 
-fn summary(seen: &Seen<'_>, leader: Option<NodeId>) -> String {
+fn summary(seen: &Seen<'_>, leader: Option<NodeId>) -> Phrase {
     let term_of = |id| seen.disk(id).term;
     let mut candidate = None;
     for id in seen.ids() {
@@ -211,16 +212,16 @@ fn summary(seen: &Seen<'_>, leader: Option<NodeId>) -> String {
         }
     }
     match (candidate, leader) {
-        (Some(id), Some(old)) => worded!(
+        (Some(id), Some(old)) => phrase!(
             "{0} timed out and asks for votes in term {1}. {2} still leads term {3}.",
             id,
             term_of(id),
             old,
             term_of(old)
         ),
-        (Some(id), _) => worded!("{0} timed out and asks for votes in term {1}.", id, term_of(id)),
-        (_, Some(id)) => worded!("{0} leads term {1}.", id, term_of(id)),
-        _ => "No node leads.".to_owned(),
+        (Some(id), _) => phrase!("{0} timed out and asks for votes in term {1}.", id, term_of(id)),
+        (_, Some(id)) => phrase!("{0} leads term {1}.", id, term_of(id)),
+        _ => "No node leads.".into(),
     }
 }
 
@@ -248,7 +249,7 @@ fn log(seen: &Seen<'_>, id: NodeId, mut cells: Vec<Entry>, leader: Option<NodeId
     while let Some(entry) = log.get(index).filter(|_| cells.len() < CELLS_MAX) {
         let floor = if index > commit { commit } else { log.base() };
         let first = log.first_index_of_run(index).max(floor + 1);
-        let fold = Entry::new(index, String::new(), entry.term, known_state(index, commit));
+        let fold = Entry::new(index, Phrase::default(), entry.term, known_state(index, commit));
         cells.insert(0, Entry { first, ..fold });
         index = first - 1;
     }
@@ -292,10 +293,10 @@ fn holders(seen: &Seen<'_>, leader: &Node) -> (Group, bool) {
         // A joint configuration needs two majorities, so count the old and the new voters separately.
         _ if configuration.is_joint() => {
             let (old, new) = (configuration.outgoing, configuration.voters);
-            worded!("old {0} of {1}, new {2} of {3}", among(old), old.len(), among(new), new.len())
+            phrase!("old {0} of {1}, new {2} of {3}", among(old), old.len(), among(new), new.len())
         }
-        count if count >= BRIEF_FROM => worded!("{0} of {1|log|logs}", holders.len(), count),
-        count => worded!("on {0} of {1|log|logs}", holders.len(), count),
+        count if count >= BRIEF_FROM => phrase!("{0} of {1|log|logs}", holders.len(), count),
+        count => phrase!("on {0} of {1|log|logs}", holders.len(), count),
     };
     (Group { index: Some(index), ..Group::new(&name, holders) }, configuration.is_quorum(holders))
 }
@@ -313,13 +314,13 @@ fn former_majority(seen: &Seen<'_>, leader: &Node) -> Option<Group> {
     if !was_left_open || log.last_index() > index || log.term_at(index) == Some(entry.term) {
         return None;
     }
-    group.note = worded!(
+    group.note = phrase!(
         "{0}, yet not committed: a leader counts replicas only for its own term, and {1}’s was {2}.",
         group.name,
         former.id,
         former.disk.term
     );
-    group.name = worded!("a majority had {0}", cell_of(index, entry, CellState::Open).text);
+    group.name = phrase!("a majority had {0}", cell_of(index, entry, CellState::Open).text);
     group.is_open = true;
     Some(group)
 }
@@ -330,7 +331,7 @@ fn copies(seen: &Seen<'_>, leader: &Node, parts: &mut Vec<Part>) {
     let (mut group, is_quorum) = holders(seen, leader);
     let is_own = leader.disk.log.last_term() == leader.disk.term;
     let configuration = leader.configuration_up_to(u64::MAX).1;
-    group.note.push_str(match (is_quorum, is_own) {
+    group.note = Phrase::from(match (is_quorum, is_own) {
         (false, _) if configuration.is_joint() => "not a majority of each yet",
         (true, true) if configuration.is_joint() => "a majority of each",
         (false, _) => "not a majority yet",
@@ -347,7 +348,7 @@ fn copies(seen: &Seen<'_>, leader: &Node, parts: &mut Vec<Part>) {
                 counted.insert(id);
             }
         }
-        let name = worded!("{0} has counted", leader.id);
+        let name = phrase!("{0} has counted", leader.id);
         let majority = configuration.voters.len() / 2 + 1;
         parts.push(Tally::new(&name, majority, counted).into());
     }

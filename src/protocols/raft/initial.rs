@@ -11,6 +11,7 @@ use crate::model::ids::{ClientId, NodeId, NodeSet};
 use crate::model::operation::Operation;
 use crate::protocol::{Request, SESSION_BEFORE_THE_RUN};
 use crate::protocols::store::{Sessions, Store};
+use stdx::Phrase;
 use stdx::added::Added;
 
 /// Parses a disk. Every part is optional, and `log` must come last. An entry is `TERM` for a no-op,
@@ -19,7 +20,7 @@ use stdx::added::Added;
 ///
 /// # Errors
 /// A description of the input that was expected.
-pub fn disk_from(words: &[&str], nodes: u16) -> Result<Disk, String> {
+pub fn disk_from(words: &[&str], nodes: u16) -> Result<Disk, Phrase> {
     const FORM: &str = "term NUMBER, vote NODE, commit NUMBER, snapshot NUMBER, and log TERM, TERM:KEY=VALUE \
                         or TERM@NODE,NODE+NODE …";
     let (mut disk, mut snapshot) = (Disk::default(), 0);
@@ -35,18 +36,18 @@ pub fn disk_from(words: &[&str], nodes: u16) -> Result<Disk, String> {
                     disk.log.push(Arc::new(entry_from(entry, nodes)?));
                 }
             }
-            _ => return Err(FORM.to_owned()),
+            _ => return Err(FORM.into()),
         }
     }
     if disk.log.iter().zip(disk.log.iter().skip(1)).any(|((_, a), (_, b))| a.term > b.term) {
-        return Err("terms that never fall along the log".to_owned());
+        return Err("terms that never fall along the log".into());
     }
     if disk.term < disk.log.last_term() {
-        return Err("a term no lower than that of the last entry".to_owned());
+        return Err("a term no lower than that of the last entry".into());
     }
     if snapshot.max(disk.commit.0) > disk.log.last_index() {
         return Err(
-            "`commit` and `snapshot` to name no index after the last entry of the log".to_owned()
+            "`commit` and `snapshot` to name no index after the last entry of the log".into()
         );
     }
     if snapshot > 0 {
@@ -76,26 +77,26 @@ fn snapshot_of(log: &Log, last_index: u64) -> Option<Snapshot> {
     })
 }
 
-fn number(word: Option<&&str>, expected: &str) -> Result<u64, String> {
+fn number(word: Option<&&str>, expected: &str) -> Result<u64, Phrase> {
     // Parsed as `u32`, so that incrementing a term or an index cannot overflow the `u64`.
     word.filter(|word| !word.starts_with('+'))
         .and_then(|word| word.parse::<u32>().ok())
         .map(u64::from)
-        .ok_or_else(|| expected.to_owned())
+        .ok_or_else(|| expected.into())
 }
 
-fn node_name(word: Option<&&str>, nodes: u16, location: &str) -> Result<NodeId, String> {
+fn node_name(word: Option<&&str>, nodes: u16, location: &str) -> Result<NodeId, Phrase> {
     word.and_then(|word| NodeId::from_name(word, nodes))
-        .ok_or_else(|| format!("a node from n1 to n{nodes} {location}"))
+        .ok_or_else(|| format!("a node from n1 to n{nodes} {location}").into())
 }
 
-fn entry_from(word: &str, nodes: u16) -> Result<Entry, String> {
+fn entry_from(word: &str, nodes: u16) -> Result<Entry, Phrase> {
     const EXPECTED: &str = "an entry as TERM or TERM:KEY=VALUE";
     let term_end = word.find([':', '@']).unwrap_or(word.len());
     let (term, rest) = word.split_at(term_end);
     let term = number(Some(&term), EXPECTED)?;
     if term == 0 {
-        return Err("an entry of term 1 or later".to_owned());
+        return Err("an entry of term 1 or later".into());
     }
     let command = if let Some(write) = rest.strip_prefix(':') {
         let (key, value) = write.split_once('=').ok_or(EXPECTED)?;
@@ -112,9 +113,9 @@ fn entry_from(word: &str, nodes: u16) -> Result<Entry, String> {
 }
 
 /// Parses a configuration such as `n1,n2+n3`: the voters, then the learners after a plus sign.
-fn configuration_from(text: &str, nodes: u16) -> Result<Configuration, String> {
+fn configuration_from(text: &str, nodes: u16) -> Result<Configuration, Phrase> {
     let (voters, learners) = text.split_once('+').unwrap_or((text, ""));
-    let names = |list: &str| -> Result<NodeSet, String> {
+    let names = |list: &str| -> Result<NodeSet, Phrase> {
         let mut set = NodeSet::default();
         for name in list.split(',').filter(|name| !name.is_empty()) {
             set.insert(node_name(Some(&name), nodes, "in a configuration")?);
@@ -124,10 +125,10 @@ fn configuration_from(text: &str, nodes: u16) -> Result<Configuration, String> {
     let configuration =
         Configuration { voters: names(voters)?, learners: names(learners)?, ..Default::default() };
     if configuration.voters.is_empty() {
-        return Err("a configuration with a voting member, such as 2@n1,n2+n3".to_owned());
+        return Err("a configuration with a voting member, such as 2@n1,n2+n3".into());
     }
     if !configuration.voters.intersection(configuration.learners).is_empty() {
-        return Err("a configuration in which nobody both votes and learns".to_owned());
+        return Err("a configuration in which nobody both votes and learns".into());
     }
     Ok(configuration)
 }

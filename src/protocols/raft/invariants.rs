@@ -13,7 +13,7 @@ use crate::protocol::{Cluster, Invariant};
 use crate::protocols::clients::{Executed, executed_again, stale_answers, validity_violation};
 use stdx::added::Added;
 use stdx::sorted_map::SortedMap;
-use stdx::{Phrase, phrase};
+use stdx::{Phrase, Say, phrase};
 
 const ELECTION_SAFETY: u8 = 0;
 const LEADER_APPEND_ONLY: u8 = 1;
@@ -298,8 +298,8 @@ fn check_committed(
         let differs =
             |index: &u64| log.chain_at(*index) != Some(ghost.committed[*index as usize - 1].chain);
         let index = (log.base().max(1)..=known).find(differs).unwrap_or(known);
-        let snapshot = || "a snapshot of something else".to_owned();
-        let mine = log.get(index).map_or_else(snapshot, |entry| entry.to_string());
+        let snapshot = || "a snapshot of something else".into();
+        let mine = log.get(index).map_or_else(snapshot, Say::said);
         report(
             STATE_MACHINE_SAFETY,
             phrase!(

@@ -7,7 +7,7 @@ use super::snapshot::Snapshot;
 use crate::model::view::{Field, MessageLabel};
 use crate::protocol::{MessageKind, Request, Tone};
 use stdx::added::Added;
-use stdx::{Phrase, phrase, worded};
+use stdx::{Phrase, Say, phrase};
 
 /// A message between nodes. `term` is the sender's term, unless said otherwise.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -197,47 +197,47 @@ impl Message {
         let vote = |granted: &bool| if *granted { "yes" } else { "no" };
         let (short, fields) = match self {
             Message::PreVote { next_term, last_index, last_term, attempt: _ } => (
-                worded!("pre-vote T{0}?", next_term),
+                phrase!("pre-vote T{0}?", next_term),
                 vec![
                     Field::new("for term", next_term),
-                    Field::new("last log", worded!("{0} of T{1}", last_index, last_term)),
+                    Field::new("last log", phrase!("{0} of T{1}", last_index, last_term)),
                 ],
             ),
             Message::PreVoteReply { term, granted, attempt: _ } => (
-                format!("pre-vote {}", vote(granted)),
+                format!("pre-vote {}", vote(granted)).into(),
                 vec![Field::new("term", term), Field::new("granted", vote(granted))],
             ),
             Message::RequestVote { term, last_index, last_term, transfer } => {
                 let mut fields = vec![
                     Field::new("term", term),
-                    Field::new("last log", worded!("{0} of T{1}", last_index, last_term)),
+                    Field::new("last log", phrase!("{0} of T{1}", last_index, last_term)),
                 ];
                 if *transfer {
                     fields.push(Field::new("by transfer", "yes"));
                 }
-                (worded!("vote T{0}?", term), fields)
+                (phrase!("vote T{0}?", term), fields)
             }
             Message::RequestVoteReply { term, granted } => (
-                format!("vote {}", vote(granted)),
+                format!("vote {}", vote(granted)).into(),
                 vec![Field::new("term", term), Field::new("granted", vote(granted))],
             ),
             Message::AppendEntries { term, prev_index, prev_term, entries, commit, round } => {
                 let first = prev_index + 1;
                 let short = match entries.len() as u64 {
-                    0 => "heartbeat".to_owned(),
+                    0 => "heartbeat".into(),
                     1 => match &entries[0].command {
                         super::Command::Request(request) => {
-                            worded!("append {0}: {1}", first, request.operation.brief())
+                            phrase!("append {0}: {1}", first, request.operation.brief())
                         }
-                        _ => worded!("append {0}", first),
+                        _ => phrase!("append {0}", first),
                     },
-                    count => worded!("append {0}–{1}", first, prev_index + count),
+                    count => phrase!("append {0}–{1}", first, prev_index + count),
                 };
                 let list = if entries.is_empty() { phrase!("none") } else { Phrase::list(entries) };
                 let mut fields = vec![
                     Field::new("term", term),
-                    Field::new("after", worded!("{0} of T{1}", prev_index, prev_term)),
-                    Field::new("entries", list.english()),
+                    Field::new("after", phrase!("{0} of T{1}", prev_index, prev_term)),
+                    Field::new("entries", list),
                     Field::new("commit", commit),
                 ];
                 if *round > 0 {
@@ -254,9 +254,9 @@ impl Message {
                     AppendResult::Accepted { match_index } => {
                         fields.push(Field::new("agrees up to", match_index));
                         match match_index {
-                            ..10 => worded!("ok up to {0}", match_index),
+                            ..10 => phrase!("ok up to {0}", match_index),
                             // A longer label would not fit beside the logs in the figure.
-                            _ => worded!("ok {0}", match_index),
+                            _ => phrase!("ok {0}", match_index),
                         }
                     }
                     AppendResult::Rejected { conflict_index, conflict_term } => {
@@ -264,7 +264,7 @@ impl Message {
                         if let Some(conflict_term) = conflict_term {
                             fields.push(Field::new("conflicting term", conflict_term));
                         }
-                        worded!("no, try {0}", conflict_index)
+                        phrase!("no, try {0}", conflict_index)
                     }
                 };
                 if *round > 0 {
@@ -273,37 +273,35 @@ impl Message {
                 fields.extend(new_disk(*disk));
                 (short, fields)
             }
-            Message::TimeoutNow { term } => {
-                ("campaign now".to_owned(), vec![Field::new("term", term)])
-            }
+            Message::TimeoutNow { term } => ("campaign now".into(), vec![Field::new("term", term)]),
             Message::InstallSnapshot { term, snapshot, round: _ } => {
                 let (last_index, last_term) = (snapshot.last_index, snapshot.last_term);
                 let mut fields = vec![
                     Field::new("term", term),
-                    Field::new("up to", worded!("{0} of T{1}", last_index, last_term)),
+                    Field::new("up to", phrase!("{0} of T{1}", last_index, last_term)),
                     Field::new("sessions", snapshot.sessions.len()),
                 ];
                 if let Some(configuration) = &snapshot.configuration {
                     fields.push(Field::new("configuration", configuration));
                 }
                 fields.extend(snapshot.store.fields());
-                (worded!("snapshot 1–{0}", last_index), fields)
+                (phrase!("snapshot 1–{0}", last_index), fields)
             }
             Message::InstallSnapshotReply { term, match_index, disk, .. } => {
                 let mut fields =
                     vec![Field::new("term", term), Field::new("agrees up to", match_index)];
                 fields.extend(new_disk(*disk));
-                (worded!("installed {0}", match_index), fields)
+                (phrase!("installed {0}", match_index), fields)
             }
             Message::ReadIndex { request } => {
-                ("how far?".to_owned(), vec![Field::new("for", &request.operation)])
+                ("how far?".into(), vec![Field::new("for", &request.operation)])
             }
             Message::ReadIndexReply { request, index } => {
                 let fields = vec![
                     Field::new("for", &request.operation),
                     Field::new("committed up to", index),
                 ];
-                (worded!("up to {0}", index), fields)
+                (phrase!("up to {0}", index), fields)
             }
         };
         MessageLabel { short, fields }
@@ -315,15 +313,19 @@ fn new_disk(Added(serial): Added<u32>) -> Option<Field> {
     (serial > 0).then(|| Field::new("disks lost", serial))
 }
 
-impl std::fmt::Display for Entry {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+impl Say for Entry {
+    fn said(&self) -> Phrase {
         let term = self.term;
         match &self.command {
-            super::log::Command::Blank => f.write_str(&worded!("T{0} no-op", term)),
-            super::log::Command::Request(request) => write!(f, "T{term} {}", request.operation),
+            super::log::Command::Blank => phrase!("T{0} no-op", term),
+            super::log::Command::Request(request) => {
+                format!("T{term} {}", request.operation).into()
+            }
             super::log::Command::Configuration(configuration) => {
-                f.write_str(&worded!("T{0} configuration {1}", term, configuration))
+                phrase!("T{0} configuration {1}", term, configuration)
             }
         }
     }
 }
+
+stdx::printed_as_said!(Entry);

@@ -81,7 +81,7 @@ use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::{Cluster, Context, Protocol, Request, Sheet, TimerKind};
 use crate::protocols::store::STORE_OPERATIONS;
 use stdx::added::Added;
-use stdx::{Phrase, phrase, worded};
+use stdx::{Phrase, phrase};
 
 /// The election timer. On expiry a leader checks that it still has a quorum; other voters campaign.
 pub const ELECTION: TimerId = TimerId(0);
@@ -377,17 +377,17 @@ impl Protocol for Raft {
         }
     }
 
-    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<String> {
+    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<Phrase> {
         let members = settings[usize::from(rules::MEMBERS)];
         (members > u32::from(nodes))
-            .then(|| worded!("no more members at the start than nodes: {0} > {1}", members, nodes))
+            .then(|| phrase!("no more members at the start than nodes: {0} > {1}", members, nodes))
     }
 
     fn formulas(&self, nodes: u16, settings: &[u32]) -> Vec<Formula> {
         view::formulas(initial_configuration(settings, nodes).voters.len())
     }
 
-    fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Disk, String> {
+    fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Disk, Phrase> {
         initial::disk_from(words, nodes)
     }
 

@@ -5,7 +5,7 @@ use super::{ELECTION, Node, Raft};
 use crate::model::ids::NodeId;
 use crate::model::picture::{Race, Timer, TimerMark};
 use crate::protocol::observation::Observation;
-use stdx::worded;
+use stdx::phrase;
 
 type Seen<'a> = Observation<'a, Raft>;
 
@@ -13,8 +13,8 @@ type Seen<'a> = Observation<'a, Raft>;
 /// as they are now.
 pub fn race(seen: &Seen<'_>) -> Race {
     let (least, most) = (seen.settings()[0], seen.settings()[1]);
-    let note = worded!("Timeouts are random: {0} to {1} ms.", least, most);
-    let mut race = Race { name: "Election timers".to_owned(), note, ..Race::default() };
+    let note = phrase!("Timeouts are random: {0} to {1} ms.", least, most);
+    let mut race = Race { name: "Election timers".into(), note, ..Race::default() };
     // If the node that timed out first has crashed since, show the current timers instead.
     let Some((start, expiry, winner)) =
         first_timeout(seen).filter(|(_, expiry, id)| !seen.has_crashed_since(*id, expiry))
@@ -26,11 +26,11 @@ pub fn race(seen: &Seen<'_>) -> Race {
         id != winner && start.node(id).is_some_and(|it| matches!(it.role, Role::Candidate { .. }))
     };
     if !start.ids().any(is_rival) {
-        race.name = worded!("Why {0}? Its timer ran out first.", winner);
+        race.name = phrase!("Why {0}? Its timer ran out first.", winner);
     }
     (race.frozen_ms, race.timers) = (Some(expiry.now_ms()), timers(&start));
     let own = &mut race.timers[winner.index()];
-    (own.is_winner, own.note) = (true, "ran out".to_owned());
+    (own.is_winner, own.note) = (true, "ran out".into());
     let vote = (Some(winner), start.disk(winner).term + 1);
     for (before, after, id) in seen.changes().take(seen.steps_since(&expiry)) {
         let has_voted = |step: &Seen<'_>| (step.disk(id).voted_for, step.disk(id).term) == vote;
@@ -40,7 +40,7 @@ pub fn race(seen: &Seen<'_>) -> Race {
             && after.timer(id, ELECTION).is_some_and(|(armed_ms, _)| armed_ms == ms)
             && race.timers[id.index()].due_ms > ms
         {
-            let text = worded!("votes for {0} and restarts its timer", winner);
+            let text = phrase!("votes for {0} and restarts its timer", winner);
             race.marks.push(TimerMark { node: id.0, ms, text });
         }
     }
@@ -79,9 +79,9 @@ fn first_timeout<'a>(seen: &Seen<'a>) -> Option<(Seen<'a>, Seen<'a>, NodeId)> {
 fn timers(seen: &Seen<'_>) -> Vec<Timer> {
     let timer = |id| {
         let (armed_ms, due_ms, text) = match seen.timer(id, ELECTION) {
-            _ if seen.node(id).is_some_and(Node::is_leader) => (0, 0, "leader".to_owned()),
-            Some((armed_ms, due_ms)) => (armed_ms, due_ms, worded!("{0} ms", due_ms - armed_ms)),
-            None => (0, 0, "crashed".to_owned()),
+            _ if seen.node(id).is_some_and(Node::is_leader) => (0, 0, "leader".into()),
+            Some((armed_ms, due_ms)) => (armed_ms, due_ms, phrase!("{0} ms", due_ms - armed_ms)),
+            None => (0, 0, "crashed".into()),
         };
         Timer { armed_ms, due_ms, text, ..Timer::default() }
     };

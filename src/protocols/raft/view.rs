@@ -6,7 +6,7 @@ use crate::model::ids::{NodeId, NodeSet};
 use crate::model::view::{
     Field, Formula, LOG_CELLS_MAX, LogCell, LogView, NodeView, Quorum, Shape, WholeLog,
 };
-use stdx::worded;
+use stdx::{Say, phrase};
 
 /// What the page shows of a running node: its role, log, commit index and other variables.
 pub fn node_view(node: &Node) -> NodeView {
@@ -25,12 +25,12 @@ pub fn node_view(node: &Node) -> NodeView {
     let mut view = disk_fields(&node.disk, node.commit);
     view.role = role;
     view.shape = shape;
-    view.badges = vec![worded!("log {0}", log.last_index()), worded!("commit {0}", node.commit)];
+    view.badges = vec![phrase!("log {0}", log.last_index()), phrase!("commit {0}", node.commit)];
     if configuration.is_joint() {
         // The label "joint" goes first, so that it is shown even if the node's drawing has room for only one.
-        view.badges.insert(0, "joint".to_owned());
+        view.badges.insert(0, "joint".into());
     } else if log.base() > 0 {
-        view.badges.push(worded!("snap {0}", log.base()));
+        view.badges.push(phrase!("snap {0}", log.base()));
     }
     view.volatile = vec![
         Field::new("role", role),
@@ -55,7 +55,7 @@ pub fn node_view(node: &Node) -> NodeView {
             }
             if leader.lease_until_ms > 0 {
                 view.volatile
-                    .push(Field::new("lease until", worded!("{0} ms", leader.lease_until_ms)));
+                    .push(Field::new("lease until", phrase!("{0} ms", leader.lease_until_ms)));
             }
             if !leader.reads.is_empty() {
                 view.volatile.push(Field::new("reads waiting", leader.reads.len()));
@@ -81,7 +81,7 @@ pub fn node_view(node: &Node) -> NodeView {
 pub fn disk_view(disk: &Disk) -> NodeView {
     let mut view = disk_fields(disk, 0);
     view.role = "crashed";
-    view.badges = vec![worded!("log {0}", disk.log.last_index())];
+    view.badges = vec![phrase!("log {0}", disk.log.last_index())];
     if let Some(snapshot) = &disk.snapshot {
         view.data = snapshot.store.fields();
     }
@@ -96,7 +96,7 @@ fn disk_fields(disk: &Disk, commit: u64) -> NodeView {
     }
     if let Some(snapshot) = &disk.snapshot {
         let (index, term) = (snapshot.last_index, snapshot.last_term);
-        durable.push(Field::new("snapshot up to", worded!("{0} of T{1}", index, term)));
+        durable.push(Field::new("snapshot up to", phrase!("{0} of T{1}", index, term)));
     }
     NodeView {
         period: disk.term,
@@ -124,9 +124,9 @@ fn log_view(log: &Log, commit: u64) -> LogView {
         index,
         period: entry.term,
         text: match &entry.command {
-            Command::Blank => "no-op".to_owned(),
-            Command::Request(request) => request.operation.to_string(),
-            Command::Configuration(configuration) => configuration.to_string(),
+            Command::Blank => "no-op".into(),
+            Command::Request(request) => request.operation.said(),
+            Command::Configuration(configuration) => configuration.said(),
         },
         committed: index <= commit,
     };
@@ -135,7 +135,7 @@ fn log_view(log: &Log, commit: u64) -> LogView {
     let last_included = (last_included_index > 0 && hidden == 0).then(|| LogCell {
         index: last_included_index,
         period: log.term_at(last_included_index).unwrap_or(0),
-        text: "snapshot".to_owned(),
+        text: "snapshot".into(),
         committed: true,
     });
     let skipped = last_included_index + hidden - u64::from(last_included.is_some());
@@ -158,10 +158,10 @@ pub fn formulas(members: u32) -> Vec<Formula> {
     let majority = members / 2 + 1;
     vec![Formula {
         text: "2f + 1 ≤ n",
-        filled: format!("2·{faults} + 1 ≤ {members}"),
+        filled: format!("2·{faults} + 1 ≤ {members}").into(),
         voters: members as u16,
         holds: true,
-        meaning: worded!(
+        meaning: phrase!(
             "Of {0|member|members} a majority is {1}. Any two majorities share a node, and \
              while no more than {2|member is|members are} down a majority is left.",
             members,

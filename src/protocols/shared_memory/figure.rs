@@ -13,7 +13,7 @@ use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::parts::{self, row};
 use crate::protocols::role_names::role_names;
 use crate::protocols::{arrows, copies};
-use stdx::worded;
+use stdx::phrase;
 
 type Seen<'a> = Observation<'a, SharedMemory>;
 
@@ -21,24 +21,23 @@ type Seen<'a> = Observation<'a, SharedMemory>;
 const WORDS_MAX: u64 = 3;
 
 pub fn node_picture(local: &LocalState<'_, SharedMemory>) -> NodePicture {
-    let picture = NodePicture::new;
     if local.owner.node == MEMORY {
-        return picture("memory", local.node.map_or("", |_| "holds the data"))
+        return NodePicture::new("memory", local.node.map_or("", |_| "holds the data"))
             .with_values(words(local.disk));
     }
-    let Some(node) = local.node else { return picture("idle", "") };
+    let Some(node) = local.node else { return NodePicture::new("idle", "") };
     let mut thread = match node.task.as_ref().map(|task| (task.step, &task.work)) {
-        None => picture("idle", "is idle"),
-        Some((Step::Spin, _)) => picture("spins", "waits its turn"),
+        None => NodePicture::new("idle", "is idle"),
+        Some((Step::Spin, _)) => NodePicture::new("spins", "waits its turn"),
         Some((_, Work::Read(reads))) => {
             let read = &reads[0].operation;
-            picture(&read.to_string(), &worded!("reads {0}", read.key()))
+            NodePicture::new(read, phrase!("reads {0}", read.key()))
         }
         Some((_, Work::Write(write))) => {
             let write = &write.request.operation;
-            picture(&write.to_string(), &worded!("writes {0}", write.key()))
+            NodePicture::new(write, phrase!("writes {0}", write.key()))
         }
-        Some((_, Work::Mend)) => picture("recovers", "tidies up"),
+        Some((_, Work::Mend)) => NodePicture::new("recovers", "tidies up"),
     };
     for (index, (key, copy)) in (1..).zip(&node.copies) {
         let value =
@@ -83,19 +82,18 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     });
     figure.names = role_names(&Vec::from_iter(roles), seen.history(), &[]);
     let (guard, summary) = match (has_counter, memory.counter, memory.lock) {
-        (true, count, _) if count % 2 == 1 => (
-            row("counter", &worded!("{0}, odd", count), 0, Locked),
-            "The counter is odd.".to_owned(),
-        ),
+        (true, count, _) if count % 2 == 1 => {
+            (row("counter", &phrase!("{0}, odd", count), 0, Locked), "The counter is odd.".into())
+        }
         (true, count, _) => (
-            row("counter", &worded!("{0}, even", count), 0, Settled),
-            "The counter is even.".to_owned(),
+            row("counter", &phrase!("{0}, even", count), 0, Settled),
+            "The counter is even.".into(),
         ),
         (false, _, Some(id)) => (
-            row("lock", &worded!("held by {0}", id), 0, Locked),
-            worded!("{0} holds the lock.", id),
+            row("lock", &phrase!("held by {0}", id), 0, Locked),
+            phrase!("{0} holds the lock.", id),
         ),
-        (false, _, None) => (row("lock", "free", 0, Settled), "The lock is free.".to_owned()),
+        (false, _, None) => (row("lock", "free", 0, Settled), "The lock is free.".into()),
     };
     let is_guarded = guard.state == Locked;
     let mut cells = Vec::new();
@@ -104,7 +102,7 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     for key in keys {
         let is_whole = own.value(&address(key, 0)).is_none_or(|word| word.is_committed);
         if !is_whole {
-            status = worded!("{0} is half written", key);
+            status = phrase!("{0} is half written", key);
         }
         // Half a write is harmless while the lock or the counter keeps readers away.
         let state = match (is_whole, is_guarded) {
@@ -116,7 +114,7 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
             let address = address(key, place);
             cells.push(match own.value(&address).filter(|word| !word.is_absent) {
                 // A bare value might be a word that the page translates.
-                Some(word) => row(&format!("“{}”", word.text), &address, word.colour, state),
+                Some(word) => row(format!("“{}”", word.text), &address, word.colour, state),
                 None => row("∅", &address, 0, Missing),
             });
         }
@@ -131,7 +129,7 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     if !holders.is_empty() {
         let mut group = Group { tier: 1, ..Group::new("critical section", holders) };
         if holders.len() > 1 {
-            (group.is_bad, group.note) = (true, "more than one thread".to_owned());
+            (group.is_bad, group.note) = (true, "more than one thread".into());
         }
         figure.parts.push(group.into());
     }
@@ -141,7 +139,7 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
             figure.traces.push(arrows::trace(id, MEMORY, 0, words, TraceKind::Blocked));
         }
         for client in torn(seen, node) {
-            figure.client(client.0).warning = "torn".to_owned();
+            figure.client(client.0).warning = "torn".into();
         }
     }
     // A thread's card has the operation for which its client waits.
@@ -213,7 +211,7 @@ fn track(seen: &Seen<'_>, id: NodeId, task: Option<&Task>, has_counter: bool, wo
 fn value(node: &Node, words: u64) -> Option<Row> {
     let cell = |key: &Text, text: &str, found: &super::Seen, note, state| {
         let (note, state) = if found.is_torn { ("torn", Bad) } else { (note, state) };
-        row(&format!("{key} = {text}"), note, found.write.unwrap_or(0), state)
+        row(format!("{key} = {text}"), note, found.write.unwrap_or(0), state)
     };
     if let Some(task) = &node.task {
         let reads = match &task.work {
@@ -225,13 +223,13 @@ fn value(node: &Node, words: u64) -> Option<Row> {
                     Step::Release => "stored",
                     _ => "to be stored",
                 };
-                return Some(row(&format!("{key} = {value}"), note, 0, Open));
+                return Some(row(format!("{key} = {value}"), note, 0, Open));
             }
             Work::Mend => return None,
         };
         let key = reads[0].operation.key();
         if task.loaded.is_empty() {
-            return Some(row(&format!("{key} = ?"), "not loaded", 0, Missing));
+            return Some(row(format!("{key} = ?"), "not loaded", 0, Missing));
         }
         let (rest, note) =
             if (task.loaded.len() as u64) < words { ("|…", "loading") } else { ("", "loaded") };

@@ -7,7 +7,7 @@ use crate::model::ids::NodeId;
 use crate::model::operation::Text;
 use crate::model::view::{Field, MessageLabel};
 use crate::protocol::{MessageKind, Tone};
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// A message between a thread and the memory.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -105,12 +105,12 @@ impl Message {
     /// The message in words.
     pub fn label(&self) -> MessageLabel {
         let (short, mut fields, id) = match self {
-            Message::Access { id, access } => (access.to_string(), access.fields(), id),
+            Message::Access { id, access } => (access.said(), access.fields(), id),
             Message::Answer { id, content } => {
                 let short = match content {
-                    Content::Owner(Some(holder)) => worded!("held by {0}", holder),
-                    Content::Owner(None) => "was free".to_owned(),
-                    other => other.to_string(),
+                    Content::Owner(Some(holder)) => phrase!("held by {0}", holder),
+                    Content::Owner(None) => "was free".into(),
+                    other => other.said(),
                 };
                 (short, vec![Field::new("content", content)], id)
             }
@@ -140,22 +140,26 @@ impl Access {
     }
 }
 
-impl fmt::Display for AccessId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&worded!("{0} of {1} since start {2}", self.number, self.thread, self.start))
+impl Say for AccessId {
+    fn said(&self) -> Phrase {
+        phrase!("{0} of {1} since start {2}", self.number, self.thread, self.start)
     }
 }
 
-impl fmt::Display for Access {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+stdx::printed_as_said!(AccessId);
+
+impl Say for Access {
+    fn said(&self) -> Phrase {
         match self {
-            Access::Load(place) => f.write_str(&worded!("{0}?", place)),
-            Access::Store(place, content) => f.write_str(&worded!("{0}={1}", place, content)),
-            Access::CompareAndSwap(_, Some(_)) => f.write_str("CAS: lock"),
-            Access::CompareAndSwap(_, None) => f.write_str("CAS: unlock"),
+            Access::Load(place) => phrase!("{0}?", place),
+            Access::Store(place, content) => phrase!("{0}={1}", place, content),
+            Access::CompareAndSwap(_, Some(_)) => "CAS: lock".into(),
+            Access::CompareAndSwap(_, None) => "CAS: unlock".into(),
         }
     }
 }
+
+stdx::printed_as_said!(Access);
 
 impl fmt::Display for Place {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -166,6 +170,8 @@ impl fmt::Display for Place {
         }
     }
 }
+
+stdx::said_as_printed!(Place);
 
 impl fmt::Display for Content {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -179,3 +185,5 @@ impl fmt::Display for Content {
         }
     }
 }
+
+stdx::said_as_printed!(Content);

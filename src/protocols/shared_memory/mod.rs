@@ -72,7 +72,7 @@ use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Cluster, Context, Protocol, Request, Sheet, TimerKind};
-use stdx::{Phrase, worded};
+use stdx::{Phrase, phrase};
 
 /// An access is not answered.
 pub const REISSUE: TimerId = TimerId(0);
@@ -245,9 +245,9 @@ impl Protocol for SharedMemory {
         Tolerance::asynchronous(fault)
     }
 
-    fn refuses(&self, nodes: u16, _: &[u32]) -> Option<String> {
+    fn refuses(&self, nodes: u16, _: &[u32]) -> Option<Phrase> {
         (nodes < NODES_MIN).then(|| {
-            worded!(
+            phrase!(
                 "n1 is the memory and n2 the writer: with {0|node|nodes} there is no reader.",
                 nodes
             )
@@ -276,17 +276,17 @@ impl Protocol for SharedMemory {
         vec![
             Formula {
                 text: "words = 1",
-                filled: format!("{words} = 1"),
+                filled: format!("{words} = 1").into(),
                 holds: is_one,
-                meaning: tearing.to_owned(),
+                meaning: tearing.into(),
                 quorums: Vec::new(),
                 voters: 0,
             },
             Formula {
                 text: "accesses of a read = words + 2",
-                filled: format!("{} = {words} + 2", words + 2),
+                filled: format!("{} = {words} + 2", words + 2).into(),
                 holds: true,
-                meaning: worded!("{0} {1|thread shares|threads share} the memory.", cost, threads),
+                meaning: phrase!("{0} {1|thread shares|threads share} the memory.", cost, threads),
                 quorums: Vec::new(),
                 voters: 0,
             },
@@ -318,7 +318,7 @@ impl Protocol for SharedMemory {
     }
 
     /// `x=old …`: for n1, what the words of each register hold at the start. Other nodes have none.
-    fn parse_disk(&self, words: &[&str], _: u16) -> Result<Disk, String> {
+    fn parse_disk(&self, words: &[&str], _: u16) -> Result<Disk, Phrase> {
         let mut disk = Disk::default();
         for word in words {
             let (key, value) = word.split_once('=').ok_or("KEY=VALUE …, such as x=old")?;

@@ -4,7 +4,7 @@ use super::state::{Disk, Node, Step, Task, Work, joined};
 use super::{MEMORY, WRITER};
 use crate::model::picture::StoredValue;
 use crate::model::view::{Field, LOG_CELLS_MAX, LogCell, LogView, NodeView, Shape, WholeLog};
-use stdx::{Phrase, phrase, worded};
+use stdx::{Phrase, phrase};
 
 /// The most registers that stand in the node itself.
 const BADGES_MAX: usize = 2;
@@ -22,7 +22,7 @@ pub fn node_view(node: &Node) -> NodeView {
         (false, true) => ("reader", Shape::Dashed),
         (false, false) => ("reader", Shape::Plain),
     };
-    view.badges.extend(node.task.as_ref().map(|task| badge(task).english()));
+    view.badges.extend(node.task.as_ref().map(badge));
     view.volatile = vec![
         Field::new("does", node.task.as_ref().map_or_else(|| "nothing".to_owned(), work)),
         Field::new("step", node.task.as_ref().map_or("none", |task| step(task.step))),
@@ -41,7 +41,7 @@ pub fn node_view(node: &Node) -> NodeView {
         view.volatile.push(Field::new("words loaded", loaded.join("|")));
     }
     for (key, seen) in &node.copies {
-        view.volatile.push(Field::new(worded!("last copy of {0}", key), &seen.outcome));
+        view.volatile.push(Field::new(phrase!("last copy of {0}", key), &seen.outcome));
     }
     let answered = node.answered.as_ref().and_then(|answered| answered.requests.last());
     let field = answered.map(|request| Field::new("last answered", &request.operation));
@@ -82,14 +82,14 @@ fn disk_fields(disk: &Disk, is_memory: bool) -> NodeView {
     for (key, register) in &memory.registers {
         let value = joined(register);
         if view.data.len() < BADGES_MAX {
-            view.badges.push(format!("{key}={value}"));
+            view.badges.push(format!("{key}={value}").into());
         }
         view.data.push(Field::new(&**key, value));
     }
     // After the registers, which matter most where room is scarce.
     if is_memory {
-        view.badges.extend(memory.lock.map(|owner| worded!("lock {0}", owner)));
-        view.badges.extend((memory.counter > 0).then(|| worded!("seq {0}", memory.counter)));
+        view.badges.extend(memory.lock.map(|owner| phrase!("lock {0}", owner)));
+        view.badges.extend((memory.counter > 0).then(|| phrase!("seq {0}", memory.counter)));
     }
     let mut cells = cells(disk);
     let skipped = cells.len().saturating_sub(LOG_CELLS_MAX);

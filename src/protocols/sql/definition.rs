@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use sql::{Database, Isolation, Refusal, Run, Script};
-use stdx::worded;
+use stdx::phrase;
 
 use super::Disk;
 use super::sheet::{LEVELS, SHEET};
@@ -22,13 +22,13 @@ pub(super) fn define(source: Source<'_>) -> Result<Definition, Fault> {
         Source::Usual => USUAL,
         Source::Text(text, 1) => text,
         Source::Text(_, version) => {
-            return Err(at_start(worded!(
+            return Err(at_start(phrase!(
                 "there is no version {0} of SQL scripts; expected 1",
                 version
             )));
         }
         Source::Named(name) => {
-            return Err(at_start(worded!(
+            return Err(at_start(phrase!(
                 "unexpected “{0}”; the SQL follows a line `program`",
                 name
             )));
@@ -69,5 +69,5 @@ fn tried(script: Arc<Script>, isolation: Isolation) -> Result<Run, Refusal> {
 }
 
 fn fault(refusal: &Refusal) -> Fault {
-    Fault { line: refusal.line(), column: refusal.column(), message: refusal.message().english() }
+    Fault { line: refusal.line(), column: refusal.column(), message: refusal.message().clone() }
 }

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use consistency::Model;
 use sql::{Run, Serial, Server, row_text};
-use stdx::{Phrase, phrase, worded};
+use stdx::{Phrase, phrase};
 
 pub use self::definition::Starts;
 #[cfg(any(test, target_arch = "wasm32"))]
@@ -59,11 +59,11 @@ impl Hash for Node {
     }
 }
 
-fn summary(server: &Server) -> String {
+fn summary(server: &Server) -> Phrase {
     let connections = 0..server.script().connections().len();
     match connections.filter(|&it| server.is_in_transaction(it)).count() {
-        0 => "No transaction is open.".to_owned(),
-        open => worded!("{0|transaction is|transactions are} open.", open),
+        0 => "No transaction is open.".into(),
+        open => phrase!("{0|transaction is|transactions are} open.", open),
     }
 }
 
@@ -148,7 +148,7 @@ impl Protocol for Sql {
         let table = |(name, rows): (&str, Vec<sql::Row>)| {
             Field::new(name, Vec::from_iter(rows.iter().map(|row| row_text(row))).join(", "))
         };
-        let result = Field::new("result", node.run.verdict().label.english());
+        let result = Field::new("result", node.run.verdict().label);
         let data = node.run.server().tables().into_iter().map(table).collect();
         NodeView { volatile: vec![result], data, ..self.disk_view(&node.disk) }
     }
@@ -200,8 +200,8 @@ impl Protocol for Sql {
         match *message {}
     }
 
-    fn parse_disk(&self, _: &[&str], _: u16) -> Result<Disk, String> {
-        Err("no initial disk; the SQL inserts the first rows".to_owned())
+    fn parse_disk(&self, _: &[&str], _: u16) -> Result<Disk, Phrase> {
+        Err("no initial disk; the SQL inserts the first rows".into())
     }
 
     fn remembers(&self, _: &Disk, _: &Owner<'_>) -> Option<Vec<Remembered>> {

@@ -8,7 +8,7 @@ use crate::model::picture::{NodePicture, Part, Picture, Row, StepState, Tally, T
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::bank::{COORDINATOR, Record, Shard, State, Tx, figure as bank};
 use crate::protocols::parts;
-use stdx::worded;
+use stdx::{Say, phrase};
 
 type Seen<'a> = Observation<'a, ThreePhaseCommit>;
 
@@ -23,10 +23,9 @@ pub fn node_picture(local: &LocalState<'_, ThreePhaseCommit>) -> NodePicture {
     let Some(node) = local.node else { return picture };
     if let Some((tx, voting)) = node.voting.iter().next() {
         let votes = node.disk.shard.records.get(tx).map(|record| yes_votes(record, voting.yes));
-        (picture.activity, picture.tally) =
-            ("asks for votes".to_owned(), votes.unwrap_or_default());
+        (picture.activity, picture.tally) = ("asks for votes".into(), votes.unwrap_or_default());
     } else if let Some(tx) = node.heard.keys().next() {
-        picture.activity = worded!("wants to end {0}", tx);
+        picture.activity = phrase!("wants to end {0}", tx);
     }
     picture
 }
@@ -101,7 +100,7 @@ fn phases(seen: &Seen<'_>, tx: Option<Tx>) -> Part {
     // The track follows the oldest open transaction, while the coordinator's card may show a later one.
     let at_coordinator = bank::shown(&seen.disk(COORDINATOR).shard).map(|(tx, _)| tx);
     if let Some(tx) = tx.filter(|_| tx != at_coordinator) {
-        steps.iter_mut().for_each(|step| step.note = tx.to_string());
+        steps.iter_mut().for_each(|step| step.note = tx.said());
     }
     parts::track_of(steps)
 }
@@ -128,9 +127,9 @@ fn site(seen: &Seen<'_>, id: NodeId, focus: Option<Tx>, shards: &[&Shard]) -> Ti
     }
     let takes_over = node.is_some_and(|node| !node.heard.is_empty());
     let status = match (takes_over, has_counted) {
-        (true, _) => "takes over",
-        (false, true) => "took over",
-        (false, false) => &status,
+        (true, _) => "takes over".into(),
+        (false, true) => "took over".into(),
+        (false, false) => status.said(),
     };
     let leads = (takes_over || has_counted) && !is_coordinating(seen);
     let parts = vec![own, bank::accounts(shard, seen.keys()), heard.into()];

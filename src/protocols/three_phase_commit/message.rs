@@ -5,7 +5,7 @@ use crate::model::ids::NodeSet;
 use crate::model::view::{Field, MessageLabel};
 use crate::protocol::{MessageKind, Request, Tone};
 use crate::protocols::bank::{State, Tx, Vote};
-use stdx::worded;
+use stdx::Phrase;
 
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -123,6 +123,6 @@ impl Message {
             }
             Message::Inquiry { .. } => "how far?",
         };
-        MessageLabel { short: worded!("{0} {1}", self.tx(), what), fields }
+        MessageLabel { short: Phrase::field(&self.tx(), &what), fields }
     }
 }

@@ -291,7 +291,7 @@ impl Protocol for ThreePhaseCommit {
         Tolerance::asynchronous(fault)
     }
 
-    fn refuses(&self, nodes: u16, _: &[u32]) -> Option<String> {
+    fn refuses(&self, nodes: u16, _: &[u32]) -> Option<Phrase> {
         bank::refuses(nodes)
     }
 
@@ -301,12 +301,12 @@ impl Protocol for ThreePhaseCommit {
         vec![
             Formula {
                 text: "Vc + Va > V",
-                filled: format!("{commit} + {abort} > {sites}"),
+                filled: format!("{commit} + {abort} > {sites}").into(),
                 voters: sites as u16,
                 holds: true,
                 meaning: "A quorum that commits and a quorum that aborts share one of the sites \
                           of a transfer, and a site is never on both sides."
-                    .to_owned(),
+                    .into(),
                 quorums: vec![
                     Quorum { name: "commit", size: commit },
                     Quorum { name: "abort", size: abort },
@@ -314,11 +314,11 @@ impl Protocol for ThreePhaseCommit {
             },
             Formula {
                 text: "messages of a commit = 5 P",
-                filled: format!("{} = 5 \u{b7} {count}", 5 * count),
+                filled: format!("{} = 5 \u{b7} {count}", 5 * count).into(),
                 holds: true,
                 meaning: "Prepare, vote, pre-commit, acknowledgement and decision for each of the \
                           P participants: a round trip more than two-phase commit."
-                    .to_owned(),
+                    .into(),
                 quorums: Vec::new(),
                 voters: 0,
             },
@@ -333,7 +333,7 @@ impl Protocol for ThreePhaseCommit {
     }
 
     /// `a=100 b=50`: the accounts of a shard.
-    fn parse_disk(&self, words: &[&str], _: u16) -> Result<Disk, String> {
+    fn parse_disk(&self, words: &[&str], _: u16) -> Result<Disk, Phrase> {
         Ok(Disk { shard: bank::parse_accounts(words)?, ..Disk::default() })
     }
 

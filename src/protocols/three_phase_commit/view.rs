@@ -3,7 +3,7 @@
 use super::state::{Disk, Node, Quorums, sites};
 use crate::model::view::{Field, NodeView, Shape};
 use crate::protocols::bank::{self, State};
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// A running node.
 pub fn node_view(node: &Node) -> NodeView {
@@ -19,23 +19,23 @@ pub fn node_view(node: &Node) -> NodeView {
     }
     view.volatile = vec![Field::new("role", view.role)];
     for (tx, voting) in &node.voting {
-        view.badges.insert(0, worded!("{0} yes {1}", tx, voting.yes.len()));
-        view.volatile.push(Field::new(worded!("{0} yes", tx), voting.yes));
+        view.badges.insert(0, phrase!("{0} yes {1}", tx, voting.yes.len()));
+        view.volatile.push(Field::new(phrase!("{0} yes", tx), voting.yes));
     }
     for (tx, heard) in &node.heard {
-        let words: Vec<String> =
-            heard.iter().map(|(id, state)| worded!("{0} {1}", id, state.word())).collect();
+        let words: Vec<Phrase> =
+            heard.iter().map(|(id, state)| Phrase::field(&id, &state.word())).collect();
         let participants = shard.records.get(tx).map(|record| record.participants);
         let quorums = Quorums::of(sites(participants.unwrap_or_default()).len());
         view.volatile.push(Field::new(
-            worded!("{0} heard", tx),
+            phrase!("{0} heard", tx),
             match words.is_empty() {
-                true => "nobody".to_owned(),
-                false => words.join(" \u{b7} "),
+                true => "nobody".into(),
+                false => Phrase::join(words, " · "),
             },
         ));
-        let needed = worded!("{0} to commit, {1} to abort", quorums.commit, quorums.abort);
-        view.volatile.push(Field::new(worded!("{0} needs", tx), needed));
+        let needed = phrase!("{0} to commit, {1} to abort", quorums.commit, quorums.abort);
+        view.volatile.push(Field::new(phrase!("{0} needs", tx), needed));
     }
     if !node.reads.waiting.is_empty() {
         view.volatile.push(Field::new("reads waiting", node.reads.waiting.len()));
@@ -43,7 +43,7 @@ pub fn node_view(node: &Node) -> NodeView {
     // The role may say it already, and so may the count of votes.
     let first = shard.undecided().next().filter(|(_, record)| record.state.word() != view.role);
     if let Some((tx, record)) = first.filter(|_| node.voting.is_empty()) {
-        view.badges.insert(0, worded!("{0} {1}", tx, record.state.word()));
+        view.badges.insert(0, Phrase::field(&tx, &record.state.word()));
     }
     view.badges.truncate(3);
     view

@@ -10,7 +10,7 @@ use crate::model::picture::{
 };
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::parts::{self, LOG_CELLS_MAX};
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 type Seen<'a> = Observation<'a, TotalOrder>;
 
@@ -18,20 +18,22 @@ type Seen<'a> = Observation<'a, TotalOrder>;
 const ARRIVALS_MAX: u64 = 3;
 
 pub fn node_picture(local: &LocalState<'_, TotalOrder>) -> NodePicture {
-    let (disk, node, picture) = (local.disk, local.node, NodePicture::new);
+    let (disk, node) = (local.disk, local.node);
     let role = match node.map(|node| (node, &node.role)) {
-        None => picture("replica", ""),
-        Some((_, Role::Replica)) if disk.epoch == 0 => picture("replica", "waits for a leader"),
+        None => NodePicture::new("replica", ""),
+        Some((_, Role::Replica)) if disk.epoch == 0 => {
+            NodePicture::new("replica", "waits for a leader")
+        }
         Some((node, Role::Replica)) => {
-            picture("replica", &worded!("follows {0}", node.sequencer()))
+            NodePicture::new("replica", phrase!("follows {0}", node.sequencer()))
         }
         Some((node, Role::Collector(own))) => {
             let (_, needed) = rules::quorums(node.count, local.owner.settings);
-            picture("collects logs", "wants to lead")
+            NodePicture::new("collects logs", "wants to lead")
                 .with_tally(Tally::new("logs", needed, own.heard))
         }
-        Some((_, Role::Sequencer { .. })) => picture("sequencer", "sets the order"),
-        Some((_, Role::Recovering(_))) => picture("recovering", "catches up"),
+        Some((_, Role::Sequencer { .. })) => NodePicture::new("sequencer", "sets the order"),
+        Some((_, Role::Recovering(_))) => NodePicture::new("recovering", "catches up"),
     };
     let entries = parts::last_entries(disk.log.len(), LOG_CELLS_MAX, &|number| {
         Some(known_entry(disk, node, number))
@@ -51,7 +53,7 @@ fn received<'a>(
 /// An entry is settled once its node knows that the message is stable.
 fn known_entry(disk: &Disk, node: Option<&Node>, number: u64) -> Entry {
     let Some(entry) = received(disk, node, number) else {
-        return Entry::new(number, "gap".to_owned(), 0, CellState::Missing);
+        return Entry::new(number, "gap".into(), 0, CellState::Missing);
     };
     let is_stable = node.is_some_and(|node| number <= node.stable);
     let state = if is_stable { CellState::Settled } else { CellState::Open };
@@ -60,9 +62,9 @@ fn known_entry(disk: &Disk, node: Option<&Node>, number: u64) -> Entry {
 }
 
 /// The short text of a log entry, such as `x=1`.
-pub fn entry_text(entry: &super::log::Entry) -> String {
+pub fn entry_text(entry: &super::log::Entry) -> Phrase {
     match &entry.fixed {
-        Some(value) => format!("{}={value}", entry.cast.request.operation.key()),
+        Some(value) => format!("{}={value}", entry.cast.request.operation.key()).into(),
         None => entry.cast.request.operation.brief(),
     }
 }
@@ -88,20 +90,20 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         .max()
         .unwrap_or(0);
     if stable > 0 {
-        let mark = worded!("known stable up to {0}", stable);
+        let mark = phrase!("known stable up to {0}", stable);
         figure
             .parts
             .push(Mark::new(mark, stable, &["“stable” means confirmed by a quorum"]).into());
     }
     let Some((id, node)) = sequencer else {
-        figure.summary.push_str("No node is the sequencer.");
+        figure.summary = "No node is the sequencer.".into();
         return figure;
     };
-    figure.summary = worded!("{0} is the sequencer of epoch {1}.", id, node.disk.epoch);
+    figure.summary = phrase!("{0} is the sequencer of epoch {1}.", id, node.disk.epoch);
     if let Some(next) = node.disk.log.get(stable + 1) {
         let nodes: NodeSet =
             seen.ids().filter(|id| seen.disk(*id).log.get(next.number) == Some(next)).collect();
-        let name = worded!("on {0} of {1|log|logs}", nodes.len(), seen.node_count());
+        let name = phrase!("on {0} of {1|log|logs}", nodes.len(), seen.node_count());
         let group = parts::quorum(&name, nodes, stable_quorum, "a quorum");
         figure.parts.push(Group { index: Some(next.number), ..group }.into());
     }
@@ -119,7 +121,7 @@ fn once_stable(seen: &Seen<'_>, quorum: u32) -> Option<u64> {
 }
 
 /// The order in which the numbers of a short sequence have reached a replica, if each came in its own step.
-fn arrivals(seen: &Seen<'_>, id: NodeId) -> Option<String> {
+fn arrivals(seen: &Seen<'_>, id: NodeId) -> Option<Phrase> {
     let log = &seen.disk(id).log;
     let node = seen.node(id).filter(|node| matches!(node.role, Role::Replica))?;
     if !(2..=ARRIVALS_MAX).contains(&log.len()) || !node.early.is_empty() {
@@ -135,7 +137,7 @@ fn arrivals(seen: &Seen<'_>, id: NodeId) -> Option<String> {
     for (number, age) in (1_u64..).zip(&ages) {
         order[ages.iter().filter(|other| *other > age).count()] = number.to_string();
     }
-    (!order.iter().any(String::is_empty)).then(|| worded!("received {0}", order.join(", ")))
+    (!order.iter().any(String::is_empty)).then(|| phrase!("received {0}", order.join(", ")))
 }
 
 /// Extends a node's entries by those that came early, and shows each as delivered or held back.
@@ -174,7 +176,7 @@ fn sequence(
         {
             state = CellState::Bad;
         }
-        (cell.note, cell.state) = (note.to_owned(), state);
+        (cell.note, cell.state) = (note.into(), state);
     }
     cells
 }

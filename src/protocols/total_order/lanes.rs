@@ -6,7 +6,7 @@ use crate::model::ids::NodeId;
 use crate::model::lanes::{LaneAdditions, LaneMark, LaneMarkKind as Kind};
 use crate::model::picture::{Cell, CellState};
 use crate::protocol::observation::Observation;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// Of the messages that a node delivers in one step, the last so many get a box.
 const DELIVERIES_MAX: u64 = 3;
@@ -26,19 +26,16 @@ pub fn additions(
                 && !has_delivered(node, entry.number);
             let (text, note) = match waits {
                 true => (
-                    worded!("holds {0}", entry.number),
-                    worded!("waits for {0}", node.disk.log.len() + 1),
+                    phrase!("holds {0}", entry.number),
+                    phrase!("waits for {0}", node.disk.log.len() + 1),
                 ),
-                false => (entry.number.to_string(), "receives".to_owned()),
+                false => (entry.number.said(), "receives".into()),
             };
             cells.insert(0, Cell { note, ..Cell::new(text, entry.number, CellState::Open) });
         }
         if node.is_sequencer() && !earlier.is_sequencer() {
-            let note = worded!("{0} {1}", "epoch", node.disk.epoch);
-            cells.insert(
-                0,
-                Cell { note, ..Cell::new("sequencer".to_owned(), 0, CellState::Settled) },
-            );
+            let note = Phrase::field(&"epoch", &node.disk.epoch);
+            cells.insert(0, Cell { note, ..Cell::new("sequencer".into(), 0, CellState::Settled) });
         }
         marks.extend(
             (0..).zip(cells).map(|(slot, cell)| LaneMark::new(Kind::Stamp, id.0, slot, cell)),
@@ -63,7 +60,7 @@ fn deliveries(earlier: &Node, node: &Node) -> Vec<Cell> {
     let cell = |number: u64| {
         let entry = node.disk.log.get(number).or_else(|| node.early.get(&number))?;
         let cell = Cell::new(figure::entry_text(entry), number, CellState::Settled);
-        Some(Cell { note: worded!("delivers {0}", number), ..cell })
+        Some(Cell { note: phrase!("delivers {0}", number), ..cell })
     };
     numbers.filter(|number| !has_delivered(earlier, *number)).filter_map(cell).collect()
 }

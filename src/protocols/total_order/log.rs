@@ -55,6 +55,8 @@ impl fmt::Display for Entry {
     }
 }
 
+stdx::said_as_printed!(Entry);
+
 /// A sequence of messages. They are shared between the nodes and messages that hold them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Log {

@@ -7,7 +7,7 @@ use super::log::{Cast, Entry, Log};
 use super::recovery::Told;
 use crate::model::view::{Field, MessageLabel};
 use crate::protocol::{MessageKind, Tone};
-use stdx::{Phrase, phrase, worded};
+use stdx::{Phrase, Say, phrase};
 
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -143,28 +143,28 @@ impl Message {
         let epoch_field = |epoch: &u64| Field::new("epoch", epoch);
         let (short, fields) = match self {
             Message::Forward { cast } => (
-                cast.request.operation.to_string(),
+                cast.request.operation.said(),
                 vec![
-                    Field::new("message", name(cast).english()),
+                    Field::new("message", name(cast)),
                     Field::new("carries", &cast.request.operation),
                 ],
             ),
             Message::Order { epoch, entry, stable } => (
-                worded!("{0}: {1}", entry.number, entry),
+                phrase!("{0}: {1}", entry.number, entry),
                 vec![
                     epoch_field(epoch),
                     Field::new("number", entry.number),
-                    Field::new("message", name(&entry.cast).english()),
+                    Field::new("message", name(&entry.cast)),
                     Field::new("carries", entry),
                     Field::new("stable up to", stable),
                 ],
             ),
             Message::Ack { epoch, received } => (
-                worded!("got {0}", received),
+                phrase!("got {0}", received),
                 vec![epoch_field(epoch), Field::new("received up to", received)],
             ),
             Message::Stable { epoch, last, stable } => (
-                worded!("stable {0}", stable),
+                phrase!("stable {0}", stable),
                 vec![
                     epoch_field(epoch),
                     Field::new("stable up to", stable),
@@ -172,16 +172,16 @@ impl Message {
                 ],
             ),
             Message::Resend { epoch, first: 0 } => {
-                ("all?".to_owned(), vec![epoch_field(epoch), Field::new("lacks", "the history")])
+                ("all?".into(), vec![epoch_field(epoch), Field::new("lacks", "the history")])
             }
             Message::Resend { epoch, first } => {
-                (worded!("{0}?", first), vec![epoch_field(epoch), Field::new("lacks", first)])
+                (phrase!("{0}?", first), vec![epoch_field(epoch), Field::new("lacks", first)])
             }
             Message::Collect { epoch } => {
-                (worded!("collect E{0}", epoch), vec![epoch_field(epoch)])
+                (phrase!("collect E{0}", epoch), vec![epoch_field(epoch)])
             }
             Message::Received { epoch, installed, log } => (
-                worded!("has {0}", log.len()),
+                phrase!("has {0}", log.len()),
                 vec![
                     epoch_field(epoch),
                     Field::new("history of epoch", installed),
@@ -189,13 +189,13 @@ impl Message {
                 ],
             ),
             Message::Begin { epoch, log } => (
-                worded!("begin E{0}", epoch),
+                phrase!("begin E{0}", epoch),
                 vec![epoch_field(epoch), Field::new("history up to", log.len())],
             ),
-            Message::Refused { epoch } => (worded!("now E{0}", epoch), vec![epoch_field(epoch)]),
-            Message::Recover { .. } => ("new disk".to_owned(), vec![Field::new("disk", "new")]),
+            Message::Refused { epoch } => (phrase!("now E{0}", epoch), vec![epoch_field(epoch)]),
+            Message::Recover { .. } => ("new disk".into(), vec![Field::new("disk", "new")]),
             Message::Recovered { told: Told { epoch, installed, log, .. }, .. } => (
-                worded!("in E{0}", epoch),
+                phrase!("in E{0}", epoch),
                 vec![
                     epoch_field(epoch),
                     Field::new("history of epoch", installed),

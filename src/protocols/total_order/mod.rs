@@ -345,11 +345,10 @@ impl Protocol for TotalOrder {
         Tolerance::UpTo(cluster.ids().any(knows).into())
     }
 
-    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<String> {
+    fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<Phrase> {
         if nodes == 1 {
             return Some(
-                "a message is delivered once two replicas hold it, so it takes two nodes"
-                    .to_owned(),
+                "a message is delivered once two replicas hold it, so it takes two nodes".into(),
             );
         }
         numbers::refuses(nodes, settings)
@@ -365,7 +364,7 @@ impl Protocol for TotalOrder {
 
     /// `epoch 4 history 1 log 1:x=5 4:y=6`: the epoch joined, the epoch of the history (as the epoch
     /// where it is not said), and messages as EPOCH:KEY=VALUE.
-    fn parse_disk(&self, words: &[&str], _: u16) -> Result<Disk, String> {
+    fn parse_disk(&self, words: &[&str], _: u16) -> Result<Disk, Phrase> {
         const FORM: &str = "epoch NUMBER, history EPOCH, and log EPOCH:KEY=VALUE …";
         let mut disk = Disk::default();
         let mut rest = words.iter();
@@ -382,16 +381,16 @@ impl Protocol for TotalOrder {
                         disk.log.push(Arc::new(entry));
                     }
                 }
-                _ => return Err(FORM.to_owned()),
+                _ => return Err(FORM.into()),
             }
         }
         let epochs: Vec<u64> = disk.log.iter().map(|entry| entry.epoch).collect();
         if !epochs.is_sorted() {
-            return Err("epochs that never fall along the log".to_owned());
+            return Err("epochs that never fall along the log".into());
         }
         let last = epochs.last().copied().unwrap_or(0);
         if last > disk.installed || disk.installed > disk.epoch {
-            return Err("epoch no lower than history, and history than the last message".to_owned());
+            return Err("epoch no lower than history, and history than the last message".into());
         }
         Ok(disk)
     }
@@ -404,15 +403,15 @@ impl Protocol for TotalOrder {
     }
 }
 
-fn epoch_from(word: Option<&str>) -> Result<u64, String> {
+fn epoch_from(word: Option<&str>) -> Result<u64, Phrase> {
     // A bound far from the type's end: epochs are counted up from here.
     word.and_then(|word| word.parse::<u32>().ok())
         .filter(|epoch| *epoch > 0)
         .map(u64::from)
-        .ok_or_else(|| "the number of an epoch, from 1".to_owned())
+        .ok_or_else(|| "the number of an epoch, from 1".into())
 }
 
-fn entry_from(word: &str, number: u64) -> Result<Entry, String> {
+fn entry_from(word: &str, number: u64) -> Result<Entry, Phrase> {
     const EXPECTED: &str = "a message as EPOCH:KEY=VALUE";
     let (epoch, write) = word.split_once(':').ok_or(EXPECTED)?;
     let (key, value) = write.split_once('=').ok_or(EXPECTED)?;

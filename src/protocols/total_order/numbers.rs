@@ -3,21 +3,21 @@
 use super::{TotalOrder, rules};
 use crate::model::view::{Formula, Meter, Quorum};
 use crate::protocol::Cluster;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// Why a group with these settings cannot run, if it cannot.
-pub fn refuses(nodes: u16, settings: &[u32]) -> Option<String> {
+pub fn refuses(nodes: u16, settings: &[u32]) -> Option<Phrase> {
     let (stable, collect) = rules::quorums(nodes, settings);
     let count = u32::from(nodes);
     if stable > count || collect > count {
-        return Some(worded!("a quorum of at most the {0|node there is|nodes there are}", count));
+        return Some(phrase!("a quorum of at most the {0|node there is|nodes there are}", count));
     }
     if stable < 2 || collect < 2 {
-        return Some("quorums of 2 or more: what one node knows is lost with it".to_owned());
+        return Some("quorums of 2 or more: what one node knows is lost with it".into());
     }
     let [low, high] =
         [rules::SUSPECT_MIN_MS, rules::SUSPECT_MAX_MS].map(|place| settings[usize::from(place)]);
-    (low > high).then(|| "a suspect-timeout-min no longer than suspect-timeout-max".to_owned())
+    (low > high).then(|| "a suspect-timeout-min no longer than suspect-timeout-max".into())
 }
 
 /// The number of nodes that may fail, and whether the quorums of stability and of collection meet.
@@ -30,29 +30,29 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
     vec![
         Formula {
             text: "n ≥ 2f + 1",
-            filled: format!("{count} ≥ 2 · {crashes} + 1"),
+            filled: format!("{count} ≥ 2 · {crashes} + 1").into(),
             holds: outlives,
             meaning: if outlives {
-                worded!(
+                phrase!(
                     "With f = {0} of {1|node|nodes} down the others still deliver.",
                     crashes,
                     count
                 )
             } else {
-                worded!("Two groups of nodes can each go on without the {0|other|others}.", crashes)
+                phrase!("Two groups of nodes can each go on without the {0|other|others}.", crashes)
             },
             quorums: Vec::new(),
             voters: 0,
         },
         Formula {
             text: "S + C > n",
-            filled: format!("{stable} + {collect} > {count}"),
+            filled: format!("{stable} + {collect} > {count}").into(),
             voters: count as u16,
             holds: meet,
             meaning: if meet {
-                "A new sequencer hears from a node that has each stable message.".to_owned()
+                "A new sequencer hears from a node that has each stable message.".into()
             } else {
-                "A new sequencer can miss a message that was delivered.".to_owned()
+                "A new sequencer can miss a message that was delivered.".into()
             },
             quorums: vec![
                 Quorum { name: "stable", size: stable },
@@ -99,7 +99,7 @@ mod tests {
             (3, [400, 300, 50, 100, 0, 0], "no longer than suspect-timeout-max"),
         ] {
             let reason = refuses(nodes, &settings).unwrap_or_default();
-            assert!(reason.contains(expected), "{settings:?}: {reason}");
+            assert!(reason.as_str().contains(expected), "{settings:?}: {reason}");
         }
     }
 

@@ -4,7 +4,7 @@ use super::log::{Entry, Log};
 use super::state::{Disk, Node, Role};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::view::{Field, LOG_CELLS_MAX, LogCell, LogView, NodeView, Shape, WholeLog};
-use stdx::worded;
+use stdx::{Say, phrase};
 
 /// A running node.
 pub fn node_view(node: &Node) -> NodeView {
@@ -19,7 +19,7 @@ pub fn node_view(node: &Node) -> NodeView {
     view.shape = shape;
     // Short, because they stand in the node: received up to, delivered up to.
     view.badges =
-        vec![worded!("got {0}", node.disk.log.len()), worded!("done {0}", node.delivered_up_to)];
+        vec![phrase!("got {0}", node.disk.log.len()), phrase!("done {0}", node.delivered_up_to)];
     view.volatile = vec![
         Field::new("role", role),
         Field::new("sequencer of the epoch", node.sequencer()),
@@ -44,7 +44,7 @@ pub fn node_view(node: &Node) -> NodeView {
         Role::Collector(collector) => {
             view.volatile.push(Field::new("collected from", collector.heard));
             let (last, epoch) = (collector.log.len(), collector.installed);
-            view.volatile.push(Field::new("best history", worded!("{0} of E{1}", last, epoch)));
+            view.volatile.push(Field::new("best history", phrase!("{0} of E{1}", last, epoch)));
         }
         Role::Sequencer { acked } => {
             let each = |(place, up_to): (usize, &u64)| format!("{} {up_to}", NodeId(place as u16));
@@ -61,7 +61,7 @@ pub fn node_view(node: &Node) -> NodeView {
 pub fn disk_view(disk: &Disk) -> NodeView {
     let mut view = disk_fields(disk, 0);
     view.role = "crashed";
-    view.badges = vec![worded!("got {0}", disk.log.len())];
+    view.badges = vec![phrase!("got {0}", disk.log.len())];
     view
 }
 
@@ -96,7 +96,7 @@ fn last_cells(log: &Log, stable: u64) -> Vec<LogCell> {
     let cell = |entry: &std::sync::Arc<Entry>| LogCell {
         index: entry.number,
         period: entry.epoch,
-        text: entry.to_string(),
+        text: entry.said(),
         committed: entry.number <= stable,
     };
     log.iter().skip((log.len() as usize).saturating_sub(LOG_CELLS_MAX)).map(cell).collect()

@@ -13,7 +13,7 @@ use crate::protocols::bank::{
 };
 use crate::protocols::parts;
 use crate::protocols::role_names::role_names;
-use stdx::worded;
+use stdx::{Say, phrase};
 
 type Seen<'a> = Observation<'a, TwoPhaseCommit>;
 
@@ -22,11 +22,11 @@ pub fn node_picture(local: &LocalState<'_, TwoPhaseCommit>) -> NodePicture {
     let mut picture = bank::node_picture(local.owner.node, &local.disk.shard, reads);
     let Some(node) = local.node else { return picture };
     if let Some(voting) = node.voting.values().next() {
-        (picture.activity, picture.tally) = ("asks for votes".to_owned(), yes_votes(voting));
+        (picture.activity, picture.tally) = ("asks for votes".into(), yes_votes(voting));
     } else if let Some(tx) = node.in_doubt.keys().next() {
-        picture.activity = worded!("in doubt on {0}", tx);
+        picture.activity = phrase!("in doubt on {0}", tx);
     } else if node.disk.commits.contains_key(&Tx(node.disk.register.last)) {
-        picture.activity = "committed".to_owned();
+        picture.activity = "committed".into();
     }
     picture
 }
@@ -90,7 +90,7 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
         votes = yes.into();
     }
     let otherwise = if tx.is_some() { "waits for acks" } else { "idle" };
-    let mut status = purpose.clone().unwrap_or_else(|| otherwise.to_owned());
+    let mut status = purpose.clone().unwrap_or_else(|| otherwise.into());
     // Without their rules, a crash or the decision itself takes the record away.
     let logged = seen.latest(|past| past.disk(COORDINATOR).commits.get(&tx?));
     let erasure =
@@ -108,11 +108,11 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
         }
         if is_acknowledged {
             steps = [("prepare", Done), ("commit", Done), ("acks", Done)];
-            "log erased after all acks".clone_into(&mut status);
+            status = "log erased after all acks".into();
         } else if let Some(tx) = tx.filter(|_| has_crashed) {
             steps =
                 steps.map(|(name, state)| (name, if state == Pending { Pending } else { Lost }));
-            status = worded!("has no record of {0}", tx);
+            status = phrase!("has no record of {0}", tx);
         }
     }
     let parts = vec![votes, parts::track(&steps)];
@@ -120,11 +120,11 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
     // A crash takes the place of the status.
     if let (Some(tx), Some(purpose), None) = (tx, purpose, seen.node(COORDINATOR)) {
         let text = if commits.contains_key(&tx) {
-            worded!("{0}: {1}", tx, purpose)
+            phrase!("{0}: {1}", tx, purpose)
         } else {
-            worded!("has no record of {0}", tx)
+            phrase!("has no record of {0}", tx)
         };
-        let texts = vec![text, tx.to_string()];
+        let texts = vec![text, tx.said()];
         tile.chip = Chip::Text { texts, colour: tile.colour };
     }
     tile
@@ -137,15 +137,15 @@ fn participant(seen: &Seen<'_>, id: NodeId, focus: Option<Tx>, shards: &[&Shard]
     let other = bank::other_transaction(tx, focus);
     let is_overdue = tx.is_some_and(|tx| has_shown_doubt(seen, id, tx));
     let status = match tx.and_then(|tx| disk.by_hand.0.get(&tx)) {
-        Some(_) => "ended by an operator",
-        None => other.as_ref().unwrap_or(&own.status),
+        Some(_) => "ended by an operator".into(),
+        None => other.clone().unwrap_or_else(|| own.status.said()),
     };
     let track = track(record, id, seen.node_count(), is_overdue, tx.filter(|_| other.is_some()));
     let mut tile =
         bank::tile(id, tx, status, vec![track, bank::accounts(&disk.shard, seen.keys())]);
     // A crash takes the place of the status.
     if let (Some(tx), Some(other), None) = (tx, other, node) {
-        tile.chip = Chip::Text { texts: vec![other, tx.to_string()], colour: tile.colour };
+        tile.chip = Chip::Text { texts: vec![other, tx.said()], colour: tile.colour };
     }
     tile
 }
@@ -188,12 +188,14 @@ fn track(
     other: Option<Tx>,
 ) -> Part {
     let (vote, outcome) = (vote(record, id, nodes), outcome(record));
-    let named = other.filter(|_| vote.1 == Done).map(|tx| worded!("yes to {0}", tx));
-    let vote = (named.as_deref().unwrap_or(vote.0), vote.1);
-    let prepared = ("prepared", vote.1);
+    let named = other.filter(|_| vote.1 == Done).map(|tx| phrase!("yes to {0}", tx));
+    let vote = (named.unwrap_or_else(|| vote.0.into()), vote.1);
+    let (prepared, outcome) = (("prepared".into(), vote.1), (outcome.0.into(), outcome.1));
     match (vote.1, outcome.1) {
-        (Done, Pending) if is_overdue => parts::track(&[prepared, vote, ("in doubt", Stuck)]),
-        (Done, Pending) => parts::track(&[prepared, vote, ("in doubt", Current)]),
+        (Done, Pending) if is_overdue => {
+            parts::track(&[prepared, vote, ("in doubt".into(), Stuck)])
+        }
+        (Done, Pending) => parts::track(&[prepared, vote, ("in doubt".into(), Current)]),
         (Failed, _) | (Pending, Failed) => parts::track(&[vote, outcome]),
         _ => parts::track(&[prepared, vote, outcome]),
     }

@@ -4,7 +4,7 @@ use crate::model::ids::NodeSet;
 use crate::model::view::{Field, MessageLabel};
 use crate::protocol::{MessageKind, Request, Tone};
 use crate::protocols::bank::{Tx, Vote};
-use stdx::worded;
+use stdx::Phrase;
 
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -100,7 +100,7 @@ impl Message {
             Message::Decision { .. } => fields.push(Field::new("decision", self.word())),
             _ => {}
         }
-        MessageLabel { short: worded!("{0} {1}", self.tx(), self.word()), fields }
+        MessageLabel { short: Phrase::field(&self.tx(), &self.word()), fields }
     }
 
     /// The message's name, such as `prepare`. A full label puts the transaction's id before the name.

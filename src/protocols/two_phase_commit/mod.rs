@@ -303,9 +303,11 @@ impl Protocol for TwoPhaseCommit {
                 let is_news = !(is_answer && answers.contains(&(to, from)));
                 answers.extend((is_answer && is_news).then_some((from, to)));
                 let is_common = Some(message.tx()) == common;
-                is_news.then(|| {
-                    if is_common { message.word().to_owned() } else { message.label().short }
-                })
+                is_news.then(
+                    || {
+                        if is_common { message.word().into() } else { message.label().short }
+                    },
+                )
             },
         )
     }
@@ -330,7 +332,7 @@ impl Protocol for TwoPhaseCommit {
         Tolerance::asynchronous(fault)
     }
 
-    fn refuses(&self, nodes: u16, _: &[u32]) -> Option<String> {
+    fn refuses(&self, nodes: u16, _: &[u32]) -> Option<Phrase> {
         bank::refuses(nodes)
     }
 
@@ -338,11 +340,11 @@ impl Protocol for TwoPhaseCommit {
         let count = bank::participants_of_a_transfer(nodes, settings);
         vec![Formula {
             text: "messages of a commit = 4 P",
-            filled: format!("{} = 4 \u{b7} {count}", 4 * count),
+            filled: format!("{} = 4 \u{b7} {count}", 4 * count).into(),
             holds: true,
             meaning: "Each of the P participants is asked, votes, is told and acknowledges. All P \
                       must answer, and no crash of the coordinator is survived: F = 0."
-                .to_owned(),
+                .into(),
             quorums: Vec::new(),
             voters: 0,
         }]
@@ -356,7 +358,7 @@ impl Protocol for TwoPhaseCommit {
     }
 
     /// `a=100 b=50`: the accounts of a shard.
-    fn parse_disk(&self, words: &[&str], _: u16) -> Result<Disk, String> {
+    fn parse_disk(&self, words: &[&str], _: u16) -> Result<Disk, Phrase> {
         Ok(Disk { shard: bank::parse_accounts(words)?, ..Disk::default() })
     }
 

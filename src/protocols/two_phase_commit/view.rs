@@ -3,7 +3,7 @@
 use super::state::{Disk, Node};
 use crate::model::view::{Field, NodeView, Shape};
 use crate::protocols::bank;
-use stdx::worded;
+use stdx::phrase;
 
 /// A running node.
 pub fn node_view(node: &Node) -> NodeView {
@@ -19,22 +19,22 @@ pub fn node_view(node: &Node) -> NodeView {
     };
     view.volatile = vec![Field::new("role", view.role)];
     for (tx, voting) in &node.voting {
-        view.badges.push(worded!(
+        view.badges.push(phrase!(
             "{0} {1}/{2} yes",
             tx,
             voting.yes.len(),
             voting.participants.len()
         ));
-        view.volatile.push(Field::new(worded!("{0} asked", tx), voting.participants));
-        view.volatile.push(Field::new(worded!("{0} yes", tx), voting.yes));
+        view.volatile.push(Field::new(phrase!("{0} asked", tx), voting.participants));
+        view.volatile.push(Field::new(phrase!("{0} yes", tx), voting.yes));
     }
     for (tx, participants) in &node.disk.commits {
         let acknowledged = node.acknowledged.get(tx).copied().unwrap_or_default();
         let missing = participants.without(acknowledged);
-        view.volatile.push(Field::new(worded!("{0} unacknowledged", tx), missing));
+        view.volatile.push(Field::new(phrase!("{0} unacknowledged", tx), missing));
     }
     for (tx, uncertain) in &node.in_doubt {
-        let name = worded!("{0} in doubt too", tx);
+        let name = phrase!("{0} in doubt too", tx);
         view.volatile.push(Field::new(
             name,
             if uncertain.is_empty() { "nobody known".to_owned() } else { uncertain.to_string() },

@@ -67,12 +67,12 @@ impl NodeModule for Module {
 ///
 /// # Errors
 /// Why the file is no such module.
-pub fn add_module(file: &[u8]) -> Result<Definition, String> {
+pub fn add_module(file: &[u8]) -> Result<Definition, Phrase> {
     // By way of the registry, so that in the page only this protocol's code contains the interpreter.
     let (_, entry) = protocols::find(std::hint::black_box(ID)).expect("it is in the registry");
     entry.ready().map_err(|missing| missing.to_string())?;
     let built_in = entry.usual().and_then(|usual| usual.declarations.module.clone());
-    built_in.expect("the built-in module loads").add_other(file).map_err(|why| why.english())
+    built_in.expect("the built-in module loads").add_other(file)
 }
 
 pub fn find(source: Source<'_>) -> Result<Definition, Phrase> {

@@ -8,11 +8,10 @@ use super::step::{Input, advance};
 use crate::model::ids::NodeId;
 use crate::protocol::node_module::DigestCheck;
 use crate::protocol::{Opaque, Sheet, seen};
-use stdx::compact_sort;
 use stdx::meter::{self, Meter};
 use stdx::sorted_map::SortedMap;
 use stdx::stable_hash::hash_of;
-use stdx::{Phrase, phrase};
+use stdx::{Phrase, compact_sort, phrase};
 
 /// The work of a check: this much, and more for each step that the search has taken.
 const WORK_MIN: u64 = 2_000_000;
@@ -59,10 +58,7 @@ pub fn check(sheet: &Sheet, steps: &mut dyn Iterator<Item = &Opaque>) -> DigestC
         for (count, pair) in (1..).zip(&pairs).take_while(|_| meter::left() > 0) {
             result.compared = result.compared.max(count);
             if let Some((step, state)) = walk(&graph, *pair, length) {
-                return DigestCheck {
-                    mismatch: Some(mismatch(sheet, step, &state).english()),
-                    ..result
-                };
+                return DigestCheck { mismatch: Some(mismatch(sheet, step, &state)), ..result };
             }
         }
     }

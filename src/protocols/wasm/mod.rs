@@ -56,7 +56,7 @@ impl Protocol for Wasm {
     }
 
     fn define(&self, source: Source<'_>) -> Option<Result<Definition, Fault>> {
-        let fault = |why: Phrase| Fault { line: 1, column: 1, message: why.english() };
+        let fault = |why: Phrase| Fault { line: 1, column: 1, message: why };
         Some(catalogue::find(source).map_err(fault))
     }
 
@@ -201,8 +201,8 @@ impl Protocol for Wasm {
         message.sent.kind
     }
 
-    fn parse_disk(&self, _: &[&str], _: u16) -> Result<Disk, String> {
-        Err("no initial disk, since only the module knows its format; use steps instead".to_owned())
+    fn parse_disk(&self, _: &[&str], _: u16) -> Result<Disk, Phrase> {
+        Err("no initial disk, since only the module knows its format; use steps instead".into())
     }
 
     fn remembers(&self, _: &Disk, _: &Owner<'_>) -> Option<Vec<Remembered>> {

@@ -100,7 +100,7 @@ fn check_names(list: &str, names: Vec<&String>) -> Result<(), Phrase> {
                 "{0}: expected 1 to {1} ASCII letters, digits, - or _, found “{2}”",
                 list,
                 NAME_BYTES_MAX,
-                format_args!("{name:.60}")
+                format!("{name:.60}")
             ));
         }
         if names[..index].contains(name) {

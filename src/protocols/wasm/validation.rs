@@ -124,7 +124,7 @@ impl Validator<'_> {
         Operation::parse(&request.words()).map_err(|_| {
             phrase!(
                 "expected a client's request, found “{0}”",
-                format_args!("{:.60}", request.operation)
+                format!("{:.60}", request.operation)
             )
         })
     }

@@ -15,7 +15,7 @@ use crate::protocol::Protocol;
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::raft::Raft;
 use crate::protocols::{interned, parts};
-use stdx::{worded, wording};
+use stdx::{Phrase, Say, phrase};
 
 const TRAPPED: &str = "trapped";
 const TABLE_ROWS_MAX: usize = 4;
@@ -40,10 +40,10 @@ fn shape(view: &View) -> Shape {
 }
 
 /// An operation is abbreviated as in the built-in protocols.
-fn entry_text(text: &str) -> String {
+fn entry_text(text: &str) -> Phrase {
     let text = short(text);
     let operation = Operation::parse(&text.split(' ').collect::<Vec<_>>());
-    operation.map_or(text, |operation| operation.brief())
+    operation.map_or_else(|_| text.said(), |operation| operation.brief())
 }
 
 /// The last entries of its log, if it has one.
@@ -84,7 +84,7 @@ pub fn node_view(node: &Node) -> NodeView {
     view.data = fields(&own.data);
     if let Some(why) = &node.trap {
         (view.role, view.shape) = (TRAPPED, Shape::Dotted);
-        view.volatile.insert(0, Field::new("trap", why.english()));
+        view.volatile.insert(0, Field::new("trap", why));
     }
     view
 }
@@ -112,7 +112,7 @@ pub fn node_picture(local: &LocalState<'_, Wasm>) -> NodePicture {
         None => log(&disk.view, LOG_CELLS_MAX).map(NodePicture::of_log).unwrap_or_default(),
     };
     if node.is_some_and(|node| node.trap.is_some()) {
-        TRAPPED.clone_into(&mut picture.activity);
+        picture.activity = TRAPPED.into();
     }
     picture
 }
@@ -127,9 +127,9 @@ pub fn figure(seen: &Observation<'_, Wasm>) -> Picture {
     for tile in &mut figure.tiles {
         let Some(Node { trap, disk, .. }) = seen.node(NodeId(tile.node)) else { continue };
         if trap.is_some() {
-            tile.activity = Some(TRAPPED.to_owned());
+            tile.activity = Some(TRAPPED.into());
         } else if let Some((name, value)) = disk.raft().and(disk.view.fields.first()) {
-            tile.activity = Some(worded!("{0}: {1}", short(name), short(value)));
+            tile.activity = Some(phrase!("{0}: {1}", short(name), short(value)));
         }
     }
     figure
@@ -154,7 +154,7 @@ fn rows(seen: &Observation<'_, Wasm>) -> Picture {
         let parts = vec![parts::no_tally(), Log::new("index", cells).into()];
         figure.tiles.push(Tile { is_hub, ..Tile::of(id, parts) });
     }
-    let mark = worded!("decided up to {0}", decided);
+    let mark = phrase!("decided up to {0}", decided);
     figure.parts.push(Mark::new(mark, decided, &["dashed: not known to be decided"]).into());
     figure
 }
@@ -164,8 +164,8 @@ fn tables(seen: &Observation<'_, Wasm>) -> Picture {
         let view = &seen.disk(id).view;
         let pairs = view.fields.iter().chain(&view.data).take(TABLE_ROWS_MAX);
         let row = |(name, value): &(String, String)| match seen.node(id) {
-            Some(_) => parts::row(&short(name), &short(value), 0, CellState::Settled),
-            None => parts::row(&short(name), "", 0, CellState::Missing),
+            Some(_) => parts::row(short(name), short(value), 0, CellState::Settled),
+            None => parts::row(short(name), "", 0, CellState::Missing),
         };
         // Room for data that comes later, so that nodes do not move.
         let size = (view.fields.len() as u64 + seen.keys()).min(TABLE_ROWS_MAX as u64);
@@ -193,5 +193,8 @@ pub fn label(message: &Message) -> MessageLabel {
         vocabulary.note(template);
         values.iter().for_each(|value| vocabulary.note_value(value));
     }
-    MessageLabel { short: wording::filled(&short(template), values), fields }
+    MessageLabel {
+        short: Phrase::filled(short(template).into(), values.iter().map(Phrase::from).collect()),
+        fields,
+    }
 }

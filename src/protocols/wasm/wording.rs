@@ -7,7 +7,7 @@ use crate::protocol::observation::Observed;
 use crate::protocol::wording::{Event, NodeStep, Wording, does, ignores, refuses};
 use crate::protocol::{Protocol, seen};
 use crate::protocols::raft::{ELECTION, Node, wording as raft};
-use stdx::phrase;
+use stdx::{Phrase, phrase};
 
 pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
     let is_trapped = |world: &dyn Observed| {
@@ -43,7 +43,7 @@ fn on_message(
     message: &Message,
 ) -> Option<Wording> {
     let kind = message.module.sheet.messages[usize::from(message.sent.kind)].name;
-    let number = |name| field(message, name)?.parse::<u64>().ok();
+    let number = |name| field(message, name)?.as_str().parse::<u64>().ok();
     let is_rejected = step.sent::<Wasm>().any(is_rejection);
     if kind.starts_with("Msg") && (1..old.disk.term).contains(&message.sent.epoch) {
         let reason = raft::later_term(old);
@@ -75,7 +75,7 @@ fn on_message(
     }
 }
 
-fn field(message: &Message, name: &str) -> Option<String> {
+fn field(message: &Message, name: &str) -> Option<Phrase> {
     Some(Wasm.label(message).fields.into_iter().find(|field| field.name == name)?.value)
 }
 

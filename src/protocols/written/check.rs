@@ -14,7 +14,6 @@ use super::{Written, code_in};
 use crate::model::ids::{NODES_MAX, NodeId, NodeSet};
 use crate::model::view::Meter;
 use crate::protocol::{Cluster, seen};
-use stdx::worded;
 use stdx::{Phrase, Say, phrase};
 
 /// The most nodes that a sentence names.
@@ -163,12 +162,12 @@ impl<'a> Checked<'a> {
         let why = match self.verdict_on(&states) {
             Ok(Verdict::Holds) => return None,
             Ok(Verdict::Broken(why)) => why,
-            Err(problem) => format!("it cannot be checked: {problem}"),
+            Err(problem) => format!("it cannot be checked: {problem}").into(),
         };
-        let is_said = property.about.as_deref().unwrap_or(&property.name) != why;
+        let is_said = why != property.about.as_deref().unwrap_or(&property.name);
         let explanation = blames.then(|| self.explanation(actor)).flatten();
         if !blames || is_said && explanation.is_none() {
-            return Some(self.with_hint(Phrase::Plain(why)));
+            return Some(self.with_hint(why));
         }
         let why = property.about.as_deref().unwrap_or(&property.name);
         let fields = code.program.fields_read_by(property);
@@ -194,7 +193,7 @@ impl<'a> Checked<'a> {
         let promise = self.with_hint(promise);
         // `blamed_in` reads the names after “This fails” back.
         if let Some(clause) = explanation {
-            if clause.english().split([' ', '’']).next().and_then(node_named).is_some() {
+            if clause.as_str().split([' ', '’']).next().and_then(node_named).is_some() {
                 return Some(phrase!("{0} This fails: {1}.", promise, clause));
             }
             let culprits = actor
@@ -210,7 +209,11 @@ impl<'a> Checked<'a> {
         // The page knows this template (www/run/reason.js), and folds the state away.
         Some(match self.values_read(&blamed) {
             values if values.is_empty() => sentence,
-            values => phrase!("{0} State: {1}.", sentence, values.join("; ")),
+            values => phrase!(
+                "{0} State: {1}.",
+                sentence,
+                Phrase::data(Phrase::join(values, "; ").as_str())
+            ),
         })
     }
 
@@ -245,7 +248,7 @@ impl<'a> Checked<'a> {
     }
 
     /// The fields that the property has read, each at its node, and the history variables that it reads.
-    fn values_read(&self, blamed: &[usize]) -> Vec<String> {
+    fn values_read(&self, blamed: &[usize]) -> Vec<Phrase> {
         let reads = self.with_inputs(&self.states(), |snapshot, surroundings| {
             let _meter = stdx::meter::Meter::start(language::WORK_MAX);
             self.code.program.reads_of(self.property, snapshot, surroundings)
@@ -263,14 +266,16 @@ impl<'a> Checked<'a> {
         let (first, rest): (Vec<_>, Vec<_>) = nodes.iter().partition(|id| is_blamed(id.0));
         let named: NodeSet = first.into_iter().chain(rest).take(NAMED_MAX).collect();
         let mut values = Vec::from_iter(named.iter().map(|id| self.facts(id, &reads)));
-        values.extend((named != nodes).then(|| "…".to_owned()));
+        values.extend((named != nodes).then(|| "…".into()));
         let ghosts = self.ghost.map(|ghost| self.code.program.ghosts_read_by(self.property, ghost));
-        values.extend(ghosts.iter().flatten().map(|(name, value)| format!("ghost.{name} {value}")));
+        values.extend(
+            ghosts.iter().flatten().map(|(name, value)| format!("ghost.{name} {value}").into()),
+        );
         values
     }
 
     /// `n1: role leader, before.term 3, term 2`.
-    fn facts(&self, id: NodeId, reads: &[FieldRead]) -> String {
+    fn facts(&self, id: NodeId, reads: &[FieldRead]) -> Phrase {
         let (program, mut facts) = (&self.code.program, Vec::new());
         for (place, field) in program.fields.iter().enumerate() {
             for (is_before, members) in [(true, &self.before), (false, &self.members)] {
@@ -288,7 +293,7 @@ impl<'a> Checked<'a> {
                 }
             }
         }
-        worded!("{0}: {1}", id, facts.join(", "))
+        phrase!("{0}: {1}", id, facts.join(", "))
     }
 
     /// `n1, n2 and n4`, for places among the members.

@@ -11,8 +11,8 @@ use crate::model::ids::{NodeId, RuleId, TimerId};
 use crate::model::operation::{OPERATION_KINDS, Outcome, Text};
 use crate::protocol::source_code::{HashedValues, Peer};
 use crate::protocol::{Answer, Context, TimerChange};
-use stdx::phrase;
 use stdx::stable_hash::hash_of;
+use stdx::{Say, phrase};
 
 /// All that a draw depends on beside the node and the moment.
 fn key_of(program: &language::Program, event: &Event<'_>) -> u64 {
@@ -147,7 +147,7 @@ pub(super) fn start(context: &mut Context<'_, Written>, code: Arc<Code>, disk: &
         }
         Err(problem) => {
             let state = setup.node(program, context.me, disk);
-            Node { failure: Some(problem.to_string().into()), ..Node::new(code, setup, state) }
+            Node { failure: Some(problem.said().into()), ..Node::new(code, setup, state) }
         }
     }
 }
@@ -169,7 +169,7 @@ pub(super) fn happen(context: &mut Context<'_, Written>, node: &mut Node, event:
     let done = match result {
         Ok(done) => done,
         Err(problem) => {
-            node.failure = Some(problem.to_string().into());
+            node.failure = Some(problem.said().into());
             return;
         }
     };
@@ -178,7 +178,8 @@ pub(super) fn happen(context: &mut Context<'_, Written>, node: &mut Node, event:
         _ => None,
     });
     if let Some(stranger) = stranger {
-        node.failure = Some(format!("a node answers client {stranger}, and there is none").into());
+        node.failure =
+            Some(Arc::new(format!("a node answers client {stranger}, and there is none").into()));
         return;
     }
     let asked = done.applied | done.missed;

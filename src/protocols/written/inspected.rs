@@ -28,13 +28,13 @@ pub fn put_in_words(view: &mut NodeView, program: &Program, state: &Arc<Graph>, 
         let is_nodes = names_nodes(program, &field.name, &datum);
         for row in view.durable.iter_mut().chain(&mut view.volatile) {
             if row.name == *field.name {
-                row.value = words(&datum, is_nodes);
+                row.value = words(&datum, is_nodes).into();
             }
         }
         for log in view.logs.iter_mut().filter(|log| *log.title == *field.name) {
             for cell in &mut log.cells {
                 if let Some((_, entry)) = datum.pair(cell.index as usize - 1) {
-                    cell.text = words(&entry, false);
+                    cell.text = words(&entry, false).into();
                 }
             }
         }
@@ -44,7 +44,7 @@ pub fn put_in_words(view: &mut NodeView, program: &Program, state: &Arc<Graph>, 
                 let number = key.number().filter(|_| key.is_node());
                 let key = number.map_or_else(|| words(&key, false), |it| it.to_string());
                 if let Some(row) = view.data.iter_mut().find(|row| row.name == key) {
-                    row.value = words(&value, false);
+                    row.value = words(&value, false).into();
                 }
             }
         }
@@ -55,7 +55,9 @@ pub fn put_in_words(view: &mut NodeView, program: &Program, state: &Arc<Graph>, 
 pub fn put_fields_in_words(fields: &mut [Field], message: &Message, nodes: u16) {
     let program = &message.code.program;
     for (field, datum) in fields.iter_mut().zip(Datum::fields_of(message)) {
-        field.value = worded(program, nodes, &datum, names_nodes(program, &field.name, &datum));
+        field.value =
+            worded(program, nodes, &datum, names_nodes(program, field.name.as_str(), &datum))
+                .into();
     }
 }
 

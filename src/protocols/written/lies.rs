@@ -9,8 +9,7 @@ use super::state::{Message, Setup};
 use super::{Written, code_of};
 use crate::model::ids::NodeId;
 use crate::protocol::Cluster;
-use crate::protocols::interned;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// The most lies that a refusal names.
 const NAMED_MAX: usize = 12;
@@ -19,7 +18,7 @@ const NAMED_MAX: usize = 12;
 pub fn listed(
     cluster: &Cluster<'_, Written>,
     liar: NodeId,
-) -> Result<Vec<(String, Message)>, &'static str> {
+) -> Result<Vec<(String, Message)>, Phrase> {
     let Some(code) = code_of(cluster.disk(liar)) else { return Ok(Vec::new()) };
     let setup = Arc::new(Setup::new(cluster.node_count(), cluster.settings));
     // A signature outlives the crash of its signer, so crashed nodes are there with their disks.
@@ -35,8 +34,7 @@ pub fn listed(
 
     let mut random = |least, _| least;
     let lies = code.program.lies(liar.0, &honest, setup.surroundings(&mut random));
-    let lies =
-        lies.map_err(|problem| interned::word(&worded!("{0} failed: {1}.", liar, problem)))?;
+    let lies = lies.map_err(|problem| phrase!("{0} failed: {1}.", liar, problem))?;
     let with_code = |(claim, held)| {
         (claim, Message { code: Arc::clone(&code), setup: Arc::clone(&setup), held })
     };
@@ -44,11 +42,7 @@ pub fn listed(
 }
 
 /// The one with these words.
-pub fn forge(
-    cluster: &Cluster<'_, Written>,
-    liar: NodeId,
-    claim: &str,
-) -> Result<Message, &'static str> {
+pub fn forge(cluster: &Cluster<'_, Written>, liar: NodeId, claim: &str) -> Result<Message, Phrase> {
     let lies = listed(cluster, liar)?;
     let (kind, fields) = claim.split_at(claim.find('(').unwrap_or(0));
     let is_meant = |(known, message): &&(String, Message)| {
@@ -60,5 +54,5 @@ pub fn forge(
     let mut named: Vec<&str> = lies.iter().take(NAMED_MAX).map(|(known, _)| &**known).collect();
     named.extend((lies.len() > NAMED_MAX).then_some("…"));
     let named = named.join(", ");
-    Err(interned::word(&worded!("{0} cannot make that message; expected one of: {1}", liar, named)))
+    Err(phrase!("{0} cannot make that message; expected one of: {1}", liar, named))
 }

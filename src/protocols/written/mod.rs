@@ -154,7 +154,7 @@ impl Protocol for Written {
         disk.is_liar
     }
 
-    fn lies(&self, cluster: &Cluster<'_, Self>, liar: NodeId) -> Result<Vec<Text>, &'static str> {
+    fn lies(&self, cluster: &Cluster<'_, Self>, liar: NodeId) -> Result<Vec<Text>, Phrase> {
         Ok(lies::listed(cluster, liar)?.iter().map(|(claim, _)| Text::from(&**claim)).collect())
     }
 
@@ -163,7 +163,7 @@ impl Protocol for Written {
         cluster: &Cluster<'_, Self>,
         liar: NodeId,
         claim: &str,
-    ) -> Result<Self::Message, &'static str> {
+    ) -> Result<Self::Message, Phrase> {
         lies::forge(cluster, liar, claim)
     }
 
@@ -241,10 +241,8 @@ impl Protocol for Written {
         true
     }
 
-    fn awaited(&self, cluster: &Cluster<'_, Self>) -> Option<String> {
-        let why =
-            Checked::goals(cluster).find_map(|goal| goal.reason(cluster.needs_reason(0), None));
-        why.map(|why| why.english())
+    fn awaited(&self, cluster: &Cluster<'_, Self>) -> Option<Phrase> {
+        Checked::goals(cluster).find_map(|goal| goal.reason(cluster.needs_reason(0), None))
     }
 
     fn meters(&self, cluster: &Cluster<'_, Self>) -> Vec<Meter> {
@@ -316,12 +314,12 @@ impl Protocol for Written {
         message.held.kind as u8
     }
 
-    fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Disk, String> {
+    fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Disk, Phrase> {
         self.parse_disk_of(&Disk::default(), words, nodes)
     }
 
     /// `term = 3, voted_for = 1`, as in the text's own `disk(…)`.
-    fn parse_disk_of(&self, empty: &Disk, words: &[&str], _: u16) -> Result<Disk, String> {
+    fn parse_disk_of(&self, empty: &Disk, words: &[&str], _: u16) -> Result<Disk, Phrase> {
         let code = code_of(empty).ok_or_else(|| "a protocol that can be read".to_owned())?;
         let state = code.program.disk_with(&words.join(" "));
         let state = state.map_err(|problem| {

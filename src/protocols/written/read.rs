@@ -6,16 +6,15 @@ use std::sync::{Arc, OnceLock};
 use language::{Design, Handler, Problem, Program, Spot, VERSION, perhaps};
 
 use super::comments::is_word_in;
-use super::examples;
 use super::sheet::{self, SETTING_MAX};
 use super::state::{Code, Disk};
-use super::symmetry;
+use super::{examples, symmetry};
 use crate::model::budget::{Budget, BudgetedEvent};
 use crate::model::operation::{OPERATION_KINDS, OperationKind};
 use crate::protocol::definition::Declarations;
 use crate::protocol::{Definition, Fault, Name, Source};
 use consistency::{MODELS, Model};
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// The constant with the name of the consistency that clients are promised.
 const PROMISES: &str = "promises";
@@ -35,22 +34,22 @@ pub(super) fn fault_of(Problem { spot, text }: Problem) -> Fault {
 /// Reads a text, wherever it comes from.
 pub fn define(source: Source<'_>) -> Result<Definition, Fault> {
     static USUAL: OnceLock<Definition> = OnceLock::new();
-    let at_start = |message: String| Fault { line: 1, column: 1, message };
+    let at_start = |message: Phrase| Fault { line: 1, column: 1, message };
     match source {
         Source::Text(text, VERSION) => read(text),
         Source::Text(_, version) => Err(at_start(format!(
             "this protocol is written in version {version} of its language, and this playground reads \
              version {VERSION}: open it in a newer one"
-        ))),
+        ).into())),
         Source::Named(name) => match examples::source(name) {
             Some(text) => read(text),
             None if examples::exists(name) => {
-                Err(at_start("this part of the core has not been fetched".to_owned()))
+                Err(at_start("this part of the core has not been fetched".into()))
             }
             None => {
                 let names = Vec::from_iter(examples::listed()).join(", ");
                 let message =
-                    worded!("there is no example “{0}”; expected one of: {1}", name, names);
+                    phrase!("there is no example “{0}”; expected one of: {1}", name, names);
                 Err(at_start(perhaps(name, examples::listed()).after(message)))
             }
         },
@@ -75,24 +74,24 @@ fn misfits(program: &Program, text: &str) -> Vec<Fault> {
                 "“{0}” is a message between clients and nodes: take another name, such as “My{0}”",
                 kind.name
             );
-            faults.push(Fault { line: kind.line, column: 1, message });
+            faults.push(Fault { line: kind.line, column: 1, message: message.into() });
         }
     }
     if let Some((name, value)) =
         program.settings.iter().find(|(_, value)| !(0..=i64::from(SETTING_MAX)).contains(value))
     {
         let message = format!("“{name}” is {value}; a setting is a number from 0 to {SETTING_MAX}");
-        faults.push(Fault { line: line_naming(text, name), column: 1, message });
+        faults.push(Fault { line: line_naming(text, name), column: 1, message: message.into() });
     }
     let (_, (least, most)) = sheet::NODES;
     if let Some(nodes) = program.design().nodes.filter(|nodes| !(least..=most).contains(nodes)) {
-        let message = worded!("expected {0} to {1|node|nodes}, found {2}", least, most, nodes);
+        let message = phrase!("expected {0} to {1|node|nodes}, found {2}", least, most, nodes);
         faults.push(Fault { line: line_naming(text, "cluster"), column: 1, message });
     }
     // A byte names each invariant, and two are the playground's.
     if let Some(last) = program.invariants.get(254).filter(|_| program.design().has_asserts) {
         let message = "a protocol with an assert has at most 254 invariants".to_owned();
-        faults.push(Fault { line: last.line, column: 1, message });
+        faults.push(Fault { line: last.line, column: 1, message: message.into() });
     }
     stdx::compact_sort::by_number(&mut faults, |fault| fault.line.into());
     faults
@@ -107,7 +106,7 @@ pub(super) fn budget(design: &Design) -> Result<Option<Budget>, Fault> {
     for (kind, number, spot) in kinds {
         text += &format!("{}={number},", kind.replace('_', "-"));
         let fault =
-            |expected| fault_of(Problem { spot: *spot, text: worded!("expected {0}", expected) });
+            |expected| fault_of(Problem { spot: *spot, text: phrase!("expected {0}", expected) });
         budget = Budget::parse(&text).map_err(fault)?;
     }
     Ok(Some(budget))
@@ -219,7 +218,7 @@ fn operation(handler: &Handler) -> Result<OperationKind, Fault> {
         let names: Vec<&str> = OPERATION_KINDS.iter().map(|kind| kind.name).collect();
         let near = perhaps(&handler.name, names.iter().copied());
         let (name, names) = (&handler.name, names.join(", "));
-        return Err(fault(near.after(worded!(
+        return Err(fault(near.after(phrase!(
             "no client calls “{0}”; expected one of: {1}",
             name,
             names
@@ -228,7 +227,7 @@ fn operation(handler: &Handler) -> Result<OperationKind, Fault> {
     if handler.inputs.len() != kind.parts.len() + 1 {
         let inputs: Vec<&str> = ["client"].iter().chain(kind.parts).copied().collect();
         let inputs = inputs.join(", ");
-        return Err(fault(worded!("expected “def client_{0}({1}):”", kind.name, inputs)));
+        return Err(fault(phrase!("expected “def client_{0}({1}):”", kind.name, inputs)));
     }
     Ok(*kind)
 }
@@ -238,7 +237,7 @@ fn promised(program: &Program, text: &str) -> Result<Option<Model>, Fault> {
     Model::of_id(word).map(Some).ok_or_else(|| {
         let names = MODELS.iter().map(|info| info.id).collect::<Vec<_>>().join(", ");
         let message =
-            worded!("there is no consistency model “{0}”; expected one of: {1}", word, names);
+            phrase!("there is no consistency model “{0}”; expected one of: {1}", word, names);
         Fault { line: line_naming(text, PROMISES), column: 1, message }
     })
 }

@@ -4,6 +4,7 @@ use std::any::Any;
 use std::sync::Arc;
 
 use language::{Graph, Handler, Object, Program, Value, Verdict};
+use stdx::{Phrase, Say};
 
 use super::changes::{Place, changed_parts};
 use super::check::Checked;
@@ -29,7 +30,7 @@ impl Code {
         name: &str,
         id: NodeId,
         cluster: &Cluster<'_, super::Written>,
-    ) -> Result<Graph, String> {
+    ) -> Result<Graph, Phrase> {
         let (program, setup) = (&self.program, Setup::new(cluster.node_count(), cluster.settings));
         let states: Vec<_> = cluster.ids().map(|id| self.state(id, cluster.state)).collect();
         let nodes: Vec<&Graph> = states.iter().map(|state| &**state).collect();
@@ -44,8 +45,8 @@ impl Code {
             &nodes,
             setup.surroundings(&mut random),
         );
-        let graph = result.transpose().map_err(|problem| problem.to_string())?;
-        graph.ok_or_else(|| stdx::worded!("a node has no field or function “{0}”", name))
+        let graph = result.transpose().map_err(|problem| problem.said())?;
+        graph.ok_or_else(|| stdx::phrase!("a node has no field or function “{0}”", name))
     }
 
     /// The present values of the ghost variables, if there are any.
@@ -89,7 +90,7 @@ impl SourceCode for Code {
         self.program.present_name(name)
     }
 
-    fn refusal(&self, nodes: u16, settings: &[u32]) -> Option<String> {
+    fn refusal(&self, nodes: u16, settings: &[u32]) -> Option<Phrase> {
         self.program.refusal(nodes, &Setup::new(nodes, settings).settings)
     }
 
@@ -141,7 +142,7 @@ impl SourceCode for Code {
         fault: FaultKind,
         node: NodeId,
         cluster: ClusterState<'_>,
-    ) -> Result<Tolerance, String> {
+    ) -> Result<Tolerance, Phrase> {
         let value = match self.program.tolerated(fault.word()) {
             None => return Ok(Tolerance::Undeclared),
             Some(Value::Text(name)) => {
@@ -153,7 +154,10 @@ impl SourceCode for Code {
             Value::Bool(true) => Ok(Tolerance::Any),
             Value::Bool(false) => Ok(Tolerance::UpTo(0)),
             Value::Int(most @ 0..) => Ok(Tolerance::UpTo(most as u64)),
-            _ => Err(format!("expected True, False or a number from 0 for “{}”", fault.word())),
+            _ => {
+                Err(format!("expected True, False or a number from 0 for “{}”", fault.word())
+                    .into())
+            }
         }
     }
 
@@ -165,19 +169,17 @@ impl SourceCode for Code {
         super::figure::sentence::failure(step)
     }
 
-    fn request_label(&self, operation: &Operation) -> Option<String> {
-        super::figure::label::of_request(&self.program, operation)
+    fn request_label(&self, operation: &Operation) -> Option<Phrase> {
+        super::figure::label::of_request(&self.program, operation).map(Phrase::from)
     }
 
-    fn is_true(&self, property: &Handler, cluster: ClusterState<'_>) -> Result<bool, String> {
+    fn is_true(&self, property: &Handler, cluster: ClusterState<'_>) -> Result<bool, Phrase> {
         let verdict = Checked::new(self, &Cluster::new(cluster), property).verdict();
-        verdict.map(|verdict| verdict == Verdict::Holds).map_err(|problem| problem.to_string())
+        verdict.map(|verdict| verdict == Verdict::Holds).map_err(|problem| problem.said())
     }
 
-    fn reason(&self, property: &Handler, cluster: ClusterState<'_>) -> Option<String> {
-        Checked::new(self, &Cluster::new(cluster), property)
-            .reason(true, None)
-            .map(|why| why.english())
+    fn reason(&self, property: &Handler, cluster: ClusterState<'_>) -> Option<Phrase> {
+        Checked::new(self, &Cluster::new(cluster), property).reason(true, None)
     }
 
     #[cfg(any(test, target_arch = "wasm32"))]

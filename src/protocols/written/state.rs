@@ -5,6 +5,7 @@ use std::hash::{Hash, Hasher};
 use std::sync::{Arc, OnceLock};
 
 use language::{Graph, Program, Surroundings};
+use stdx::Phrase;
 
 use crate::model::ids::NodeId;
 use crate::protocol::Sheet;
@@ -54,7 +55,7 @@ pub struct Node {
     /// Its fields.
     pub(super) state: Arc<Graph>,
     /// Why its last handler failed, if it did; its fields are as they were before.
-    pub(super) failure: Option<Arc<str>>,
+    pub(super) failure: Option<Arc<Phrase>>,
     /// True if that failure is an `assert`.
     pub(super) is_failed_assert: bool,
     /// True once it was corrupted: no handler runs any more.

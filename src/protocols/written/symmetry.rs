@@ -48,7 +48,7 @@ pub(super) fn check(program: &Program) -> Vec<Problem> {
         Some(analysis) => (analysis.check)(program),
         None => {
             let text = crate::lazy_modules::ask_for_part("symmetry").to_owned();
-            vec![Problem { spot: Spot::default(), text }]
+            vec![Problem { spot: Spot::default(), text: text.into() }]
         }
     }
 }

@@ -2,6 +2,7 @@
 //! usually are; `show(role = "…")` and its kin say it where the names are others.
 
 use language::{Graph, Item, Program};
+use stdx::Phrase;
 
 use super::figure::{self, datum::Datum};
 use super::node_names::named;
@@ -98,7 +99,7 @@ pub fn node_picture(disk: &Disk, node: Option<&Node>) -> NodePicture {
     let mut picture = contents(disk, node);
     if node.is_some_and(|node| !node.is_liar && role_field(&node.code.program).is_none()) {
         // Otherwise the stage would show the role, which is only “node”.
-        "running".clone_into(&mut picture.activity);
+        picture.activity = "running".into();
     }
     picture
 }
@@ -117,8 +118,10 @@ fn contents(disk: &Disk, node: Option<&Node>) -> NodePicture {
             places(program, "log", LOGS).first().and_then(|it| Datum::field(program, state, *it));
         for cell in &mut log.cells {
             let entry = field.as_ref().and_then(|field| field.pair(cell.index as usize - 1));
-            if let Some(text) = entry.and_then(|(_, entry)| brief(program, &entry, &cell.text)) {
-                cell.text = text;
+            if let Some(text) =
+                entry.and_then(|(_, entry)| brief(program, &entry, cell.text.as_str()))
+            {
+                cell.text = text.into();
             }
         }
         return NodePicture::of_log(log);
@@ -177,8 +180,8 @@ fn fields_view(program: &Program, state: &Graph) -> NodeView {
     let number =
         |place: usize| state.roots[place + 1].number().and_then(|it| u64::try_from(it).ok());
     let badge = |place: usize| {
-        let text = format!("{} {}", program.fields[place].name, shown_value(program, state, place));
-        (place < there && text.chars().count() <= BADGE_CHARS_MAX).then_some(text)
+        let text = Phrase::field(&program.fields[place].name, &shown_value(program, state, place));
+        (place < there && text.as_str().chars().count() <= BADGE_CHARS_MAX).then_some(text)
     };
     let items = first("", DATA).and_then(|place| program.items(state, place + 1));
     let data =
@@ -214,7 +217,7 @@ fn log(program: &Program, state: &Graph) -> Option<LogView> {
     let cell = |(index, item): (u64, &Item)| LogCell {
         index,
         period: period(item),
-        text: item.text.clone(),
+        text: item.text.clone().into(),
         committed: index <= committed,
     };
     let field = &program.fields[place];

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 use super::helper::{with_helper, without_helper};
 use super::{CALLS_MAX, Call, Comparison, FAULTS_MAX, Fault, FaultKind, LENGTH_MS_MAX, Plan, Role};
@@ -26,13 +26,13 @@ pub fn is_shared(line: &str) -> bool {
     SHARED.contains(&word_and_rest(line).0)
 }
 
-pub fn unreadable(line: &str) -> String {
-    worded!("“{0}” is no part of a comparison", line)
+pub fn unreadable(line: &str) -> Phrase {
+    phrase!("“{0}” is no part of a comparison", line)
 }
 
-pub fn number(word: &str, least: u64, most: u64) -> Result<u64, String> {
+pub fn number(word: &str, least: u64, most: u64) -> Result<u64, Phrase> {
     let number = word.parse().ok().filter(|number| (least..=most).contains(number));
-    number.ok_or_else(|| worded!("“{0}”: expected a number from {1} to {2}", word, least, most))
+    number.ok_or_else(|| phrase!("“{0}”: expected a number from {1} to {2}", word, least, most))
 }
 
 /// If `cause` is given, an error in a side's own lines quotes that line instead.
@@ -41,9 +41,9 @@ pub fn headers(
     sides: &[String; 2],
     has_extra_helpers: bool,
     cause: Option<&str>,
-) -> Result<[Scenario; 2], String> {
+) -> Result<[Scenario; 2], Phrase> {
     if let Some(line) = cluster.lines().find(|line| !is_shared(line)) {
-        return Err(worded!(
+        return Err(phrase!(
             "“{0}”: expected a line that begins with {1}",
             line,
             SHARED.join(", ")
@@ -60,7 +60,7 @@ pub fn headers(
             }
             let line = source.lines().nth((error.line as usize).saturating_sub(1));
             let line = cause.filter(|_| !line.is_some_and(is_shared)).or(line);
-            Err(worded!("“{0}”: {1}", line.unwrap_or(protocol), error.message))
+            Err(phrase!("“{0}”: {1}", line.unwrap_or(protocol), error.message))
         })
     };
     let headers = [header(&sides[0])?, header(&sides[1])?];
@@ -68,13 +68,13 @@ pub fn headers(
         (header.config.nodes, header.config.clients, header.config.sites.clone())
     };
     if shape(&headers[0]) != shape(&headers[1]) {
-        return Err(worded!("both sides need the same {0}", "`nodes`, `clients`, `site`"));
+        return Err(phrase!("both sides need the same {0}", "`nodes`, `clients`, `site`"));
     }
     Ok(headers)
 }
 
 impl Comparison {
-    pub fn parse(source: &str) -> Result<Comparison, String> {
+    pub fn parse(source: &str) -> Result<Comparison, Phrase> {
         let (mut owned, mut others) = (<[String; 3]>::default(), Vec::new());
         for line in source.lines() {
             let (word, rest) = word_and_rest(line);
@@ -86,7 +86,7 @@ impl Comparison {
         let [cluster, sides @ ..] = owned;
         let mut comparison = Comparison::new(cluster, sides, others.contains(&EXTRA_HELPERS))?;
         for line in others.into_iter().filter(|line| *line != EXTRA_HELPERS) {
-            comparison.add(line).map_err(|why| worded!("“{0}”: {1}", line, why))?;
+            comparison.add(line).map_err(|why| phrase!("“{0}”: {1}", line, why))?;
         }
         Ok(comparison)
     }
@@ -96,7 +96,7 @@ impl Comparison {
         cluster: String,
         sides: [String; 2],
         has_extra_helpers: bool,
-    ) -> Result<Comparison, String> {
+    ) -> Result<Comparison, Phrase> {
         let headers = headers(&cluster, &sides, has_extra_helpers, None)?;
         let (config, sites) = (&headers[0].config, &headers[0].config.sites);
         let home = |client| {
@@ -108,7 +108,7 @@ impl Comparison {
     }
 
     /// Reads one line of the plan.
-    pub fn add(&mut self, line: &str) -> Result<(), String> {
+    pub fn add(&mut self, line: &str) -> Result<(), Phrase> {
         let end_ms = self.plan.end_ms;
         match &line.split(' ').collect::<Vec<_>>()[..] {
             ["window", origin, length] => {
@@ -155,7 +155,7 @@ impl Comparison {
             _ => return Err(unreadable(line)),
         }
         if self.plan.calls.len() > CALLS_MAX || self.plan.faults.len() > FAULTS_MAX {
-            return Err(worded!(
+            return Err(phrase!(
                 "a comparison has at most {0} requests and {1} faults",
                 CALLS_MAX,
                 FAULTS_MAX
@@ -164,16 +164,16 @@ impl Comparison {
         Ok(())
     }
 
-    fn client(&self, name: &str) -> Result<ClientId, String> {
+    fn client(&self, name: &str) -> Result<ClientId, Phrase> {
         let mut clients = (0..self.headers[0].config.clients).map(ClientId);
         clients.find(|client| client.to_string() == name).ok_or_else(|| unreadable(name))
     }
 
-    fn node(&self, name: &str) -> Result<NodeId, String> {
+    fn node(&self, name: &str) -> Result<NodeId, Phrase> {
         NodeId::from_name(name, self.headers[0].config.nodes).ok_or_else(|| unreadable(name))
     }
 
-    fn fault(&self, what: &str) -> Result<FaultKind, String> {
+    fn fault(&self, what: &str) -> Result<FaultKind, Phrase> {
         if let Some(percent) = what.strip_prefix("loss ") {
             return number(percent, 1, 100).map(FaultKind::Loss);
         }
@@ -192,7 +192,7 @@ impl Comparison {
             FaultKind::Partition(side)
                 if side.nodes().len() == u32::from(self.headers[0].config.nodes) =>
             {
-                Err(worded!("“{0}” leaves no node on the other side", what))
+                Err(phrase!("“{0}” leaves no node on the other side", what))
             }
             kind => Ok(kind),
         }
@@ -209,14 +209,14 @@ impl FaultKind {
         }
     }
 
-    pub fn text(self, header: &Scenario) -> String {
+    pub fn text(self, header: &Scenario) -> Phrase {
         header.step_text(&Step::Act(match self {
             FaultKind::Partition(side) => ActionKind::Partition(Box::new(side)),
             FaultKind::Crash(node) => ActionKind::Crash(node),
             FaultKind::SiteFailure(site) => ActionKind::FailSite(site),
-            FaultKind::Loss(percent) => return format!("loss {percent}"),
-            FaultKind::PartitionOf(role) => return format!("partition {}", role.word()),
-            FaultKind::CrashOf(role) => return format!("crash {}", role.word()),
+            FaultKind::Loss(percent) => return format!("loss {percent}").into(),
+            FaultKind::PartitionOf(role) => return format!("partition {}", role.word()).into(),
+            FaultKind::CrashOf(role) => return format!("crash {}", role.word()).into(),
         }))
     }
 }

@@ -79,7 +79,7 @@ pub(super) fn write_action(out: &mut Writer, kind: &ActionKind) {
 
 pub(super) fn read_action(reader: &mut Reader<'_>, sheet: &Sheet, number: u8) -> Read<ActionKind> {
     let (number, has_lists) = match number {
-        0..=4 => return Err(format!("action {number} is never a step")),
+        0..=4 => return Err(format!("action {number} is never a step").into()),
         _ if number == ActionCode::Command as u8 => return StoredCommand::read(reader)?.action(),
         LISTS_FOLLOW => (reader.byte("its kind")?, true),
         number => (number, false),
@@ -150,7 +150,7 @@ fn read_operation(reader: &mut Reader<'_>, number: u8) -> Read<Operation> {
         words.push(reader.text(&format!("the {part}"), TEXT_BYTES_MAX)?);
     }
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
-    Operation::parse(&words).map_err(|expected| format!("an operation, expected {expected}"))
+    Operation::parse(&words).map_err(|expected| format!("an operation, expected {expected}").into())
 }
 
 pub(super) fn node(reader: &mut Reader<'_>) -> Read<NodeId> {
@@ -160,7 +160,7 @@ pub(super) fn node(reader: &mut Reader<'_>) -> Read<NodeId> {
 /// A node or a client.
 pub(super) fn member(reader: &mut Reader<'_>) -> Read<Endpoint> {
     let code = reader.number("a node", u64::from(MEMBERS_MAX) - 1)? as u16;
-    Endpoint::from_code(code).ok_or_else(|| format!("there is no node or client {code}"))
+    Endpoint::from_code(code).ok_or_else(|| format!("there is no node or client {code}").into())
 }
 
 pub(super) fn client(reader: &mut Reader<'_>) -> Read<ClientId> {

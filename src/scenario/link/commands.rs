@@ -66,7 +66,11 @@ impl StoredCommand {
             (_, NO_ARGUMENT) => ActionKind::PlainCommand { node, command },
             (_, NODE_ACTION) => ActionKind::NodeAction { node, action: command },
             (_, ..NODES_MAX) => ActionKind::Command { node, command, argument: NodeId(argument) },
-            _ => return Err(format!("a command's argument, expected a node, found {argument}")),
+            _ => {
+                return Err(
+                    format!("a command's argument, expected a node, found {argument}").into()
+                );
+            }
         })
     }
 

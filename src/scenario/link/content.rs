@@ -45,6 +45,7 @@ use crate::scenario::{Language, Pace, Scenario, Words};
 use crate::world::bounds::{RATE_PERMILLE_MAX, SPAN_MS_MAX};
 use crate::world::workload::WORKLOADS;
 use crate::world::{ClientConditions, ClockConditions, LinkConditions, WorkloadConditions};
+use stdx::Say;
 use stdx::sorted_map::SortedMap;
 use stdx::wording::counted;
 
@@ -200,12 +201,12 @@ pub(super) fn write(link: &Link, blocks: &Blocks) -> Vec<u8> {
 pub(super) fn read(bytes: &[u8]) -> Read<(Link, Blocks)> {
     let reader = &mut Reader::new(bytes);
     let protocol = reader.place("the protocol", REGISTRY)?;
-    REGISTRY[usize::from(protocol)].ready().map_err(|error| error.to_string())?;
+    REGISTRY[usize::from(protocol)].ready().map_err(|error| error.said())?;
     let mut scenario = Scenario::of(protocol, read_definition(reader, protocol)?);
     let sheet = scenario.sheet();
     let mask = reader.number32("the mask of fields", u32::MAX)?;
     if mask & !FIELDS_KNOWN != 0 {
-        return Err(format!("it has fields {mask:#x}, of which a newer version knows more"));
+        return Err(format!("it has fields {mask:#x}, of which a newer version knows more").into());
     }
     let has = |field: u32| mask & field != 0;
     if has(TITLE) {
@@ -300,7 +301,7 @@ pub(super) fn read(bytes: &[u8]) -> Read<(Link, Blocks)> {
     }
     match reader.rest().len() {
         0 => Ok((Link { scenario, recorded }, Blocks::of_text(blocks))),
-        count => Err(format!("after its end it has {} more", counted(count, "byte"))),
+        count => Err(format!("after its end it has {} more", counted(count, "byte")).into()),
     }
 }
 
@@ -315,7 +316,7 @@ fn read_definition(reader: &mut Reader<'_>, protocol: u8) -> Read<Option<Definit
     let read = entry.define(Source::Text(text, version)).transpose();
     read.map_err(|fault| match entry.id() {
         crate::protocols::wasm::ID => fault.message,
-        _ => format!("the protocol's source code, {fault}"),
+        _ => format!("the protocol's source code, {fault}").into(),
     })
 }
 
@@ -388,7 +389,7 @@ fn read_map<K: Ord, V>(
     for place in 1..=reader.count(&format!("the number of {what}s"), ITEMS_MAX)? {
         let (key, value) = entry(reader).map_err(|wrong| format!("{what} {place}: {wrong}"))?;
         if map.insert(key, value).is_some() {
-            return Err(format!("{what} {place} is there twice"));
+            return Err(format!("{what} {place} is there twice").into());
         }
     }
     Ok(map)

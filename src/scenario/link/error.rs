@@ -1,7 +1,6 @@
 //! Errors of links.
 
-use std::fmt;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// Why there is no scenario in a link, or in the query of an address.
 ///
@@ -36,7 +35,7 @@ pub enum LinkError {
     /// It is not what was made: its checksum is another.
     Altered {
         /// The last six characters that the rest calls for.
-        expected: String,
+        expected: Phrase,
         /// The last six characters there are.
         found: String,
     },
@@ -50,14 +49,14 @@ pub enum LinkError {
     /// It is whole, but what it holds is not a scenario that this version knows.
     Invalid {
         /// The place, the value found and the expected one.
-        what: String,
+        what: Phrase,
     },
     /// A parameter of a query is unknown, or its value is.
     Parameter {
         /// The parameter's name.
         name: String,
         /// The value found and the expected one.
-        what: String,
+        what: Phrase,
     },
 }
 
@@ -78,53 +77,51 @@ impl LinkError {
     }
 }
 
-impl fmt::Display for LinkError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl Say for LinkError {
+    fn said(&self) -> Phrase {
         match self {
-            LinkError::Empty => {
-                f.write_str("the link is empty: expected `v1.` and a packed scenario")
+            LinkError::Empty => "the link is empty: expected `v1.` and a packed scenario".into(),
+            LinkError::NotALink { found } => {
+                phrase!("this is not a link to a scenario: expected `v1.…`, found “{0}”", found)
             }
-            LinkError::NotALink { found } => f.write_str(&worded!(
-                "this is not a link to a scenario: expected `v1.…`, found “{0}”",
-                found
-            )),
-            LinkError::Newer { version } => f.write_str(&worded!(
+            LinkError::Newer { version } => phrase!(
                 "this link was made by a newer version of the playground: it begins with \
                  `v{0}.`, and this one knows `v1.` only",
                 version
-            )),
-            LinkError::TooLong { chars, most } => f.write_str(&worded!(
+            ),
+            LinkError::TooLong { chars, most } => phrase!(
                 "the link is too long: it has {0|character|characters}, expected {1} at most",
                 chars,
                 most
-            )),
-            LinkError::Truncated { missing: Some(missing) } => f.write_str(&worded!(
+            ),
+            LinkError::Truncated { missing: Some(missing) } => phrase!(
                 "the link is cut off: {0|character is|characters are} missing, copy it whole",
                 missing
-            )),
+            ),
             LinkError::Truncated { missing: None } => {
-                f.write_str("the link is cut off just after its beginning, copy it whole")
+                "the link is cut off just after its beginning, copy it whole".into()
             }
-            LinkError::Altered { expected, found } => f.write_str(&worded!(
+            LinkError::Altered { expected, found } => phrase!(
                 "the link was altered on its way: its last characters are “{0}”, the others \
                  call for “{1}”",
                 found,
                 expected
-            )),
-            LinkError::BadCharacter { place, character } => f.write_str(&worded!(
+            ),
+            LinkError::BadCharacter { place, character } => phrase!(
                 "character {0} of the link is {1}: expected letters, digits, `-` and `_`",
                 place,
                 format!("{character:?}")
-            )),
-            LinkError::Invalid { what } => f.write_str(&worded!(
-                "the link is whole, but its scenario is not valid here: {0}",
-                what
-            )),
+            ),
+            LinkError::Invalid { what } => {
+                phrase!("the link is whole, but its scenario is not valid here: {0}", what)
+            }
             LinkError::Parameter { name, what } => {
-                f.write_str(&worded!("the parameter `{0}` of the address: {1}", name, what))
+                phrase!("the parameter `{0}` of the address: {1}", name, what)
             }
         }
     }
 }
+
+stdx::printed_as_said!(LinkError);
 
 impl std::error::Error for LinkError {}

@@ -107,6 +107,6 @@ pub(super) fn read_expectation(
         RULE_MISSED | RULE_APPLIED => {
             Expectation::Rule(rule(reader, sheet)?, number == RULE_APPLIED)
         }
-        number => return Err(unknown("its kind", number)),
+        number => return Err(unknown("its kind", number).into()),
     })
 }

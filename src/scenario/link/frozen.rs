@@ -19,7 +19,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use super::pack::{Read, Reader, Writer};
 use super::{CONTENT_BYTES_MAX, DELTA, LinkError, delta, sealed_with, unsealed};
 use crate::protocols::{REGISTRY, written};
-use stdx::worded;
+use stdx::{Say, phrase};
 
 #[cfg(test)]
 mod tests;
@@ -37,7 +37,8 @@ pub fn shorten(link: &str) -> Result<String, LinkError> {
     if link.len() <= SHORT_ENOUGH_CHARS {
         return Ok(link.to_owned());
     }
-    let candidates = candidates(&content).map_err(|what| LinkError::Invalid { what })?;
+    let candidates =
+        candidates(&content).map_err(|what| LinkError::Invalid { what: what.said() })?;
     let links = candidates.iter().map(|archive| delta_link(&content, archive));
     let shortest = links.min_by_key(String::len).filter(|short| 4 * short.len() <= 3 * link.len());
     Ok(shortest.unwrap_or_else(|| link.to_owned()))
@@ -88,7 +89,7 @@ fn archive_name(protocol: u8, checksum: u32) -> String {
 }
 
 fn archive(name: &str) -> Read<Vec<u8>> {
-    file(name).and_then(|lines| unpack(name, &lines)).ok_or_else(|| unavailable(name))
+    file(name).and_then(|lines| unpack(name, &lines)).ok_or_else(|| unavailable(name).into())
 }
 
 /// `None` unless the file holds the bytes that its name stands for.
@@ -100,11 +101,12 @@ fn unpack(name: &str, lines: &[String]) -> Option<Vec<u8>> {
 }
 
 fn unavailable(name: &str) -> String {
-    worded!(
+    phrase!(
         "scenarios/frozen/{0}.json is missing or damaged; use a newer playground, or ask for the \
          self-contained link",
         name
     )
+    .to_string()
 }
 
 #[cfg(not(target_arch = "wasm32"))]

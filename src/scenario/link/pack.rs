@@ -1,8 +1,10 @@
 //! Numbers and texts as bytes, and back. The reader trusts nothing: every number is read against
 //! its bound, and nothing is allocated before the bytes for it are known to be there.
 
+use stdx::Phrase;
+
 /// The value read, or half a sentence about what is wrong; the caller adds the place.
-pub(super) type Read<T> = Result<T, String>;
+pub(super) type Read<T> = Result<T, Phrase>;
 
 /// Collects bytes.
 #[derive(Default)]
@@ -69,7 +71,7 @@ impl<'a> Reader<'a> {
         if usize::from(place) < list.len() {
             return Ok(place);
         }
-        Err(format!("{what} has number {place}, but this version knows only {}", list.len()))
+        Err(format!("{what} has number {place}, but this version knows only {}", list.len()).into())
     }
 
     pub(super) fn bytes(&mut self, what: &str, count: usize) -> Read<&'a [u8]> {
@@ -92,14 +94,14 @@ impl<'a> Reader<'a> {
                 return Ok(number);
             }
         }
-        Err(format!("{what} is beyond all bounds"))
+        Err(format!("{what} is beyond all bounds").into())
     }
 
     /// A number of at most `most`.
     pub(super) fn number(&mut self, what: &str, most: u64) -> Read<u64> {
         match self.wide(what)? {
             number if number <= u128::from(most) => Ok(number as u64),
-            number => Err(format!("{what} is {number}, expected at most {most}")),
+            number => Err(format!("{what} is {number}, expected at most {most}").into()),
         }
     }
 
@@ -111,14 +113,14 @@ impl<'a> Reader<'a> {
     /// before anything is done about them.
     pub(super) fn count(&mut self, what: &str, most: usize) -> Read<usize> {
         let count = self.number(what, most as u64)? as usize;
-        if count > self.rest.len() { Err(ends(what)) } else { Ok(count) }
+        if count > self.rest.len() { Err(ends(what).into()) } else { Ok(count) }
     }
 
     /// A text of at most `most` bytes in one line; a second one could pass for a step.
     pub(super) fn text(&mut self, what: &str, most: usize) -> Read<String> {
         match self.lines(what, most)? {
             text if text.contains('\n') => {
-                Err(format!("{what} has a line break, expected one line"))
+                Err(format!("{what} has a line break, expected one line").into())
             }
             text => Ok(text.to_owned()),
         }
@@ -128,10 +130,12 @@ impl<'a> Reader<'a> {
     pub(super) fn lines(&mut self, what: &str, most: usize) -> Read<&'a str> {
         let length = match self.number(what, u64::MAX)? {
             length if length <= most as u64 => length as usize,
-            length => return Err(format!("{what} has {length} bytes, expected at most {most}")),
+            length => {
+                return Err(format!("{what} has {length} bytes, expected at most {most}").into());
+            }
         };
         let bytes = self.bytes(what, length)?;
-        std::str::from_utf8(bytes).map_err(|_| format!("{what} is not text, expected UTF-8"))
+        std::str::from_utf8(bytes).map_err(|_| format!("{what} is not text, expected UTF-8").into())
     }
 }
 

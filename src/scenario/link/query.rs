@@ -15,7 +15,7 @@ use crate::scenario::print::print_workload;
 use crate::scenario::{Pace, Scenario, default_config, text};
 use crate::world::{ClientConditions, LinkConditions};
 use stdx::sorted_map::SortedSet;
-use stdx::worded;
+use stdx::{Say, phrase};
 
 /// The longest query, in bytes: what servers take.
 const QUERY_BYTES_MAX: usize = 8000;
@@ -115,7 +115,7 @@ fn meaning(empty: &Scenario, name: &str, value: &str) -> Result<Meaning, LinkErr
         "ordered" => Meaning::Network(match word {
             "yes" => "ordered".to_owned(),
             "no" => "unordered".to_owned(),
-            other => return Err(wrong(name, &worded!("expected yes or no, found “{0}”", other))),
+            other => return Err(wrong(name, &phrase!("expected yes or no, found “{0}”", other))),
         }),
         "retry" | "give-up" => Meaning::Line(format!("waiting {name} {word}")),
         _ => match name.strip_prefix("set.") {
@@ -124,7 +124,7 @@ fn meaning(empty: &Scenario, name: &str, value: &str) -> Result<Meaning, LinkErr
                 Meaning::Line(format!("set {setting} {word}"))
             }
             None => {
-                return Err(wrong(name, &worded!("unknown, expected one of: {0}", names(empty))));
+                return Err(wrong(name, &phrase!("unknown, expected one of: {0}", names(empty))));
             }
         },
     })
@@ -150,7 +150,7 @@ fn one_word<'a>(name: &str, value: &'a str) -> Result<&'a str, LinkError> {
     if value.contains(|c: char| c.is_whitespace() || c.is_control() || c == '#') {
         return Err(wrong(
             name,
-            &worded!("expected a single word, found “{0}”", super::excerpt(value)),
+            &phrase!("expected a single word, found “{0}”", super::excerpt(value)),
         ));
     }
     Ok(value)
@@ -160,8 +160,8 @@ fn read(name: &str, text: &str) -> Result<Scenario, LinkError> {
     text::parse(text).map_err(|error| wrong(name, &error.message))
 }
 
-fn wrong(name: &str, what: &str) -> LinkError {
-    LinkError::Parameter { name: super::excerpt(name), what: what.to_owned() }
+fn wrong(name: &str, what: impl Say) -> LinkError {
+    LinkError::Parameter { name: super::excerpt(name), what: what.said() }
 }
 
 /// A scenario as a query without `?`; `None` where the query would lose something: a title, a
@@ -191,7 +191,7 @@ pub fn to_query(scenario: &Scenario) -> Option<String> {
         add("budget", budget.to_string(), false);
     }
     if let Some(workload) = &config.workload {
-        add("workload", print_workload(workload).replacen(" every ", ",", 1), false);
+        add("workload", print_workload(workload).as_str().replacen(" every ", ",", 1), false);
     }
     let off: Vec<&str> = (default.rules.iter())
         .filter(|rule| !config.rules.contains(*rule))

@@ -6,6 +6,7 @@
 use std::fmt;
 
 use serde::Serialize;
+use stdx::Phrase;
 
 use super::strip::{fragment_of, fully_decoded, unwrapped};
 
@@ -61,11 +62,11 @@ pub(crate) struct ScriptError {
     /// A stable word for translation, which only the page reads.
     #[cfg_attr(not(any(test, target_arch = "wasm32")), expect(dead_code))]
     pub code: &'static str,
-    pub message: String,
+    pub message: Phrase,
 }
 
 fn fault(code: &'static str, message: String) -> ScriptError {
-    ScriptError { code, message }
+    ScriptError { code, message: message.into() }
 }
 
 pub fn unreadable(part: &str) -> ScriptError {

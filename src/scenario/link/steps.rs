@@ -63,7 +63,7 @@ pub(super) fn language(number: u8) -> Read<Language> {
     match number {
         0 => Ok(Language::En),
         1 => Ok(Language::Zh),
-        number => Err(unknown("language", number)),
+        number => Err(unknown("language", number).into()),
     }
 }
 
@@ -85,7 +85,7 @@ pub(super) fn read_steps(reader: &mut Reader<'_>, sheet: &Sheet) -> Read<Vec<Ste
     let mut last_at_ms = 0;
     let mut step = |place: usize| {
         let step = read_step(reader, sheet, &mut last_at_ms);
-        step.map_err(|what| format!("step {place}: {what}"))
+        step.map_err(|what| format!("step {place}: {what}").into())
     };
     (1..=count).map(&mut step).collect()
 }
@@ -168,7 +168,7 @@ fn read_step(reader: &mut Reader<'_>, sheet: &Sheet, last_at_ms: &mut u64) -> Re
             };
             Step::Message(verb, selector)
         }
-        first => return Err(unknown("its kind", first)),
+        first => return Err(unknown("its kind", first).into()),
     })
 }
 

@@ -55,7 +55,7 @@ fn changed(
     parts: &dyn Fn(&str) -> Vec<ChangedPart>,
 ) -> Option<String> {
     let change = |Field { name, value }: &Field| match before.iter().find(|old| old.name == *name) {
-        Some(old) => (old.value != *value).then(|| match &parts(name)[..] {
+        Some(old) => (old.value != *value).then(|| match &parts(name.as_str())[..] {
             [] => format!("{name} {} → {value}", old.value),
             parts => Vec::from_iter(parts.iter().map(ChangedPart::text)).join(" · "),
         }),
@@ -77,7 +77,7 @@ pub(super) fn with_role(world: &World, end: Endpoint) -> String {
 /// An action's line, with the roles of those who take part. Call it before the action is applied.
 pub(super) fn heading(world: &World, kind: &ActionKind) -> String {
     let (line, inputs) = (world.describe(kind), kind.inputs());
-    let line = line.strip_suffix(" ()").unwrap_or(&line);
+    let line = line.as_str().strip_suffix(" ()").unwrap_or(line.as_str());
     let role = |end: Endpoint| end.node().map_or(Some("client"), |node| world.config().role(node));
     let roles = match kind.form().inputs.first() {
         Some(Input::node) => world.config().role(inputs.node).map(str::to_owned),

@@ -20,7 +20,7 @@ mod tests;
 mod turning_point;
 
 use serde::Serialize;
-use stdx::{phrase, worded};
+use stdx::{Phrase, Say, phrase};
 
 use super::run::{Run, sentence_of};
 use super::script::kind_at;
@@ -51,7 +51,7 @@ pub(crate) struct Cause {
     /// True if the state graph has decided that, and false for a sample.
     pub is_exact: bool,
     /// The same in sentences.
-    pub notes: Vec<String>,
+    pub notes: Vec<Phrase>,
 }
 
 impl Cause {
@@ -95,13 +95,13 @@ impl Cause {
         let text = |step| sentence_of(timeline, BranchId(0), step).unwrap_or_default();
         let mut notes = Vec::new();
         notes.extend(
-            occasion.map(|step| worded!("The occasion is step {0}: {1}.", step, text(step))),
+            occasion.map(|step| phrase!("The occasion is step {0}: {1}.", step, text(step))),
         );
         notes.extend(race.as_ref().map(|Race { winner, loser, .. }| {
             let escape = other_order(*loser, *winner);
             match Some(*winner) == step {
                 true => escape,
-                false => worded!(
+                false => phrase!(
                     "A race set it up: at step {0}, {1}. {2}",
                     winner,
                     text(*winner),
@@ -125,32 +125,32 @@ impl Cause {
     }
 
     /// The step with its line, as the headline names them.
-    pub(crate) fn location(&self) -> Option<String> {
+    pub(crate) fn location(&self) -> Option<Phrase> {
         Some(match &self.code {
-            Some(code) => worded!("step {0}, line {1}", self.step?, code.line),
-            None => worded!("step {0}", self.step?),
+            Some(code) => phrase!("step {0}, line {1}", self.step?, code.line),
+            None => phrase!("step {0}", self.step?),
         })
     }
 
     /// The headline, if a step is to blame. `violation` is its last sentence.
-    pub(super) fn headline(&self, run: &Run, violation: &str) -> Option<String> {
+    pub(super) fn headline(&self, run: &Run, violation: impl Say) -> Option<Phrase> {
         let step = self.step?;
         let text = sentence_of(&run.timeline, BranchId(0), step.into())?;
         let location = self.location()?;
         Some(match self.is_exact && self.unavoidable_from == Some(step) {
-            true => worded!(
+            true => phrase!(
                 "The violation becomes unavoidable at {0}: {1}. {2}",
                 location,
                 text,
                 violation
             ),
-            false => worded!("The main suspect is {0}: {1}. {2}", location, text, violation),
+            false => phrase!("The main suspect is {0}: {1}. {2}", location, text, violation),
         })
     }
 }
 
-fn other_order(later: u64, earlier: u64) -> String {
-    worded!("Had step {0} come before step {1}, the run could have escaped.", later, earlier)
+fn other_order(later: u64, earlier: u64) -> Phrase {
+    phrase!("Had step {0} come before step {1}, the run could have escaped.", later, earlier)
 }
 
 /// The last fault or wait before a step that the violation needs.
@@ -161,7 +161,7 @@ fn last_fault(run: &Run, step: u64) -> Option<u64> {
     earlier.filter(|step| run.is_fault(*step) || is_wait(*step)).max()
 }
 
-fn certainty(unavoidable_from: Option<u32>, evidence: Evidence) -> String {
+fn certainty(unavoidable_from: Option<u32>, evidence: Evidence) -> Phrase {
     let since = |step| match step {
         0 => phrase!("From this run’s first state on"),
         _ => phrase!("From step {0} on", step),
@@ -182,5 +182,5 @@ fn certainty(unavoidable_from: Option<u32>, evidence: Evidence) -> String {
             )
         }
     };
-    sentence.english()
+    sentence.said()
 }

@@ -124,7 +124,7 @@ fn values(cause: &Cause) -> String {
 }
 
 fn occasion(analysis: &Analysis, cause: &Cause) -> String {
-    analysis.events(0).steps[cause.occasion.unwrap() as usize - 1].text.clone()
+    analysis.events(0).steps[cause.occasion.unwrap() as usize - 1].text.to_string()
 }
 
 #[test]
@@ -135,7 +135,11 @@ fn a_crash_is_the_occasion_of_the_step_that_dooms_the_run() {
     assert!(line(&cause).1.starts_with("my.trim = (me, max(known)"), "{cause:?}");
     assert!(values(&cause).ends_with("my.rows={n2: (1, None)}"), "{cause:?}");
     let run = given(&analysis);
-    assert!(run.summary.starts_with("The violation becomes unavoidable at step 11, line 17: n2 "));
+    assert!(
+        run.summary
+            .as_str()
+            .starts_with("The violation becomes unavoidable at step 11, line 17: n2 ")
+    );
     assert_eq!(run.suspect, 11);
 }
 
@@ -145,7 +149,7 @@ fn a_wait_is_the_occasion_of_the_first_step_that_acts_on_it() {
     assert_eq!((cause.step, cause.occasion, cause.unavoidable_from), (Some(4), Some(2), Some(2)));
     assert_eq!(values(&cause), "sender=n1 at=0 now()=300001 my.tombstone=None");
     let escape = analysis.escape(0, 2).unwrap().summary;
-    assert!(escape.contains(" ms instead of 300001 ms: "), "{escape}");
+    assert!(escape.as_str().contains(" ms instead of 300001 ms: "), "{escape}");
 }
 
 #[test]
@@ -154,7 +158,7 @@ fn the_answer_to_a_retry_is_blamed_and_not_its_arrival() {
     assert_eq!(line(&cause), ("on_Publish", "send(PRODUCER, Ack(seq=seq))"));
     assert_eq!((cause.step, cause.occasion, cause.unavoidable_from), (Some(4), Some(3), None));
     assert_eq!(values(&cause), "sender=n1 seq=1 my.pushed=1");
-    assert!(given(&analysis).summary.starts_with("The main suspect is step 4, line "));
+    assert!(given(&analysis).summary.as_str().starts_with("The main suspect is step 4, line "));
 }
 
 #[test]
@@ -167,8 +171,9 @@ def always_once(everyone): return everyone[1].total <= 7\n",
     let mut unlabelled = analysis.events(0).clone();
     let label = std::mem::take(&mut unlabelled.steps[cause.occasion.unwrap() as usize - 1].label);
     assert_eq!(label, "duplicated");
-    let dots =
-        |events| picture::svg(&given(&analysis), events, &str::to_owned).matches("<circle").count();
+    let dots = |events| {
+        picture::svg(&given(&analysis), events, &ToString::to_string).matches("<circle").count()
+    };
     assert_eq!(dots(analysis.events(0)), dots(&unlabelled) + 1);
 }
 
@@ -181,7 +186,7 @@ def action_grant():\n  if not my.taken:\n    my.taken = True\n    my.grants += 1
     assert_eq!((cause.step, line(&cause).0), (Some(1), "action_grant"));
     assert!(occasion(&analysis, &cause).starts_with("n1 crashes"));
     assert!(
-        cause.notes.iter().any(|it| it.starts_with("Had step 2 come before step 1, ")),
+        cause.notes.iter().any(|it| it.as_str().starts_with("Had step 2 come before step 1, ")),
         "{cause:?}"
     );
 }
@@ -248,8 +253,8 @@ def always_sound(nodes): return not (nodes[0].is_bad and nodes[0].count == 3)\n"
     let analysis = analysed(&written(&steps, source), 1);
     let cause = analysis.cause(0).unwrap();
     assert_eq!((cause.step, cause.unavoidable_from, cause.is_exact), (Some(1), Some(1), false));
-    assert!(cause.notes.last().unwrap().ends_with("This is a sample, not a proof."));
-    assert!(given(&analysis).summary.starts_with("The main suspect is step 1, "));
+    assert!(cause.notes.last().unwrap().as_str().ends_with("This is a sample, not a proof."));
+    assert!(given(&analysis).summary.as_str().starts_with("The main suspect is step 1, "));
 }
 
 /// Three messages race, and each changes a number in its own way.

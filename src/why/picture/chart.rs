@@ -71,7 +71,7 @@ impl Chart<'_> {
         let Scene { axis, left, size, .. } = self.scene;
         let y = self.bottom + 17;
         let font = Font::plain(size - 2, SOFT);
-        let name = Label::line(self.scene.say(&phrase!("step").english()), font);
+        let name = Label::line(self.scene.say(&phrase!("step")), font);
         canvas.place(&name, &[((left - 8, y + 1), Anchor::End)]);
         let mut number = |step: u32, font| {
             let label = Label::line(step.to_string(), font);
@@ -108,7 +108,7 @@ impl Chart<'_> {
 
     fn no_escape(&self, canvas: &mut Canvas, step: u32) -> bool {
         let Scene { axis, right, size, .. } = self.scene;
-        let text = self.scene.say(&phrase!("no sampled future escapes").english());
+        let text = self.scene.say(&phrase!("no sampled future escapes"));
         let (font, room) = (Font::bold(*size, RED), right - axis.x(step) - 16);
         let label = Label::new(&text, font, room, 4);
         let at = ((axis.x(step) + right) / 2, self.y(72).max(self.top + 8 + label.height() / 2));

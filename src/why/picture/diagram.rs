@@ -4,16 +4,15 @@
 //! `at` is a position on the axis. `lane` is an index among the visible lanes, or `None` for the network.
 
 use serde::Serialize;
-use stdx::{phrase, worded};
+use stdx::{Phrase, phrase};
 
 use super::Scene;
 use super::axis::{Axis, BUCKET};
-use super::lanes::name_and_role;
-use super::lanes::visible_lanes;
+use super::lanes::{name_and_role, visible_lanes};
 use crate::why::report::{Distance, Events, Message, RunReport};
 use crate::why::{Cause, Code, Remedy};
 
-/// The parts of an analysis that its released report lacks.
+/// The results of an analysis that only the page's diagram shows.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Answer<'a> {
     pub cause: Option<&'a Cause>,
@@ -51,8 +50,9 @@ pub(crate) struct WhyDiagram {
     axis_name: String,
     axis_length: i32,
     steps: u32,
-    /// The steps that can be selected, each with its position and its description in English.
-    columns: Vec<(u32, i32, String)>,
+    /// The steps that can be selected, each with its position and its description, which the page translates.
+    #[cfg_attr(test, ts(as = "Vec<(u32, i32, stdx::Untranslated)>"))]
+    columns: Vec<(u32, i32, Phrase)>,
     /// The numbered steps, the most important first, each with its position and whether it is decisive.
     numbers: Vec<(u32, i32, bool)>,
     /// Positions with their share in per cent.
@@ -149,7 +149,7 @@ impl WhyDiagram {
         events: &Events,
         Answer { cause, remedy, epochs }: Answer<'_>,
         axis_length: u32,
-        translate: &dyn Fn(&str) -> String,
+        translate: &dyn Fn(&Phrase) -> String,
     ) -> Self {
         let (lanes, right) = (&visible_lanes(events), axis_length.clamp(100, 8000) as i32);
         let axis = Axis::new(run, events, 0, right);
@@ -164,14 +164,14 @@ impl WhyDiagram {
                 Some(code) => phrase!("line {0}", code.line),
                 None => phrase!("main suspect"),
             };
-            let text = scene.say(&text.english());
+            let text = scene.say(&text);
             Some(Callout { at: axis.x(step), lane: scene.lane_of(step)?, text })
         };
         let (marked, ticks) = scene.marks();
         let decisive_step = cause.and_then(|it| it.step);
-        let rule_name = remedy.map(|it| worded!("“{0}”", it.rule));
+        let rule_name = remedy.map(|it| phrase!("“{0}”", it.rule));
         let step_name = match remedy {
-            Some(_) => decisive_step.map(|step| worded!("step {0}", step)),
+            Some(_) => decisive_step.map(|step| phrase!("step {0}", step)),
             None => cause.and_then(Cause::location),
         };
         let key =
@@ -192,15 +192,15 @@ impl WhyDiagram {
             notes: cause.iter().flat_map(|it| &it.notes).map(|note| scene.say(note)).collect(),
             turning_step: run.turning_step,
             remedy: remedy.map(|it| Remedy {
-                text: scene.say(&it.text),
-                outcome: scene.say(&it.outcome),
+                text: Phrase::data(&scene.say(&it.text)),
+                outcome: Phrase::data(&scene.say(&it.outcome)),
                 ..it.clone()
             }),
             reason: scene.say(&run.reason),
             title: scene.title(),
-            sample: scene.say(&worded!("{0}: a sample, not a proof", run.sample)),
+            sample: scene.say(&phrase!("{0}: a sample, not a proof", run.sample)),
             rarity: scene.rarity_note(),
-            axis_name: scene.say(&phrase!("step").english()),
+            axis_name: scene.say(&phrase!("step")),
             axis_length: right,
             steps,
             columns: (axis.selectable())
@@ -223,7 +223,7 @@ impl WhyDiagram {
                 text: scene.violation_text(),
             },
             cause: decisive_step.and_then(callout),
-            method: scene.method(key.english()),
+            method: scene.method(key),
         }
     }
 }
@@ -234,7 +234,7 @@ impl Scene<'_> {
     }
 
     fn no_escape(&self, step: u32) -> CurveLabel {
-        let text = self.say(&phrase!("no sampled future escapes").english());
+        let text = self.say(&phrase!("no sampled future escapes"));
         CurveLabel { at: self.axis.x(step), text }
     }
 

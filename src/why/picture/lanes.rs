@@ -1,6 +1,6 @@
 //! The lower half: a space-time diagram with the causal past of the violation in ink and the rest in grey.
 
-use stdx::{compact_sort, phrase};
+use stdx::{Phrase, compact_sort, phrase};
 
 use super::Scene;
 use super::axis::{BUCKET, causal_arrival};
@@ -38,11 +38,11 @@ pub(super) fn visible_lanes(events: &Events) -> Vec<usize> {
 pub(super) fn name_and_role(
     events: &Events,
     lane: usize,
-    translate: &dyn Fn(&str) -> String,
+    translate: &dyn Fn(&Phrase) -> String,
 ) -> (String, Option<String>) {
     let id = &events.lanes[lane];
-    let name = if lane < events.nodes { translate(id) } else { id.clone() };
-    let role = events.role(lane).filter(|_| name == *id).map(translate);
+    let name = if lane < events.nodes { translate(&id.into()) } else { id.clone() };
+    let role = events.role(lane).filter(|_| name == *id).map(|role| translate(&role.into()));
     (name, role)
 }
 
@@ -50,7 +50,7 @@ pub(super) fn name_and_role(
 pub(super) fn lane_name(
     events: &Events,
     lane: usize,
-    translate: &dyn Fn(&str) -> String,
+    translate: &dyn Fn(&Phrase) -> String,
 ) -> String {
     match name_and_role(events, lane, translate) {
         (name, Some(role)) => format!("{name} {role}"),
@@ -281,7 +281,7 @@ impl Lanes<'_> {
         self.callout(canvas, &text, Font::bold(*size, RED), (x, y));
         for rule in &run.missing_rules {
             if let Some(at) = self.point(rule.step) {
-                let text = self.scene.say(&phrase!("missing rule").english());
+                let text = self.scene.say(&phrase!("missing rule"));
                 self.callout(canvas, &text, Font::plain(size - 1, RED), at);
             }
         }

@@ -10,7 +10,7 @@ mod lanes;
 #[cfg(test)]
 mod tests;
 
-use stdx::{phrase, worded};
+use stdx::{Phrase, Say, phrase};
 
 use super::report::{Event, Events, Jump, RunReport};
 use axis::Axis;
@@ -25,7 +25,7 @@ type Note = (String, Colour);
 struct Scene<'a> {
     run: &'a RunReport,
     events: &'a Events,
-    translate: &'a dyn Fn(&str) -> String,
+    translate: &'a dyn Fn(&Phrase) -> String,
     axis: Axis,
     /// The indices of the visible lanes.
     lanes: &'a [usize],
@@ -42,7 +42,7 @@ const WIDTH: i32 = 1280;
 const HEIGHT: i32 = 760;
 
 /// The picture as an SVG file, with every text passed through `translate` before it is measured.
-pub fn svg(run: &RunReport, events: &Events, translate: &dyn Fn(&str) -> String) -> String {
+pub fn svg(run: &RunReport, events: &Events, translate: &dyn Fn(&Phrase) -> String) -> String {
     let (width, height) = (WIDTH, HEIGHT);
     let (size, margin, right) = (15, 18, width - 150);
     let lanes = visible_lanes(events);
@@ -74,13 +74,13 @@ pub fn svg(run: &RunReport, events: &Events, translate: &dyn Fn(&str) -> String)
 }
 
 impl Scene<'_> {
-    fn say(&self, english: &str) -> String {
-        (self.translate)(english)
+    fn say(&self, text: impl Say) -> String {
+        (self.translate)(&text.said())
     }
 
     /// Prefixes a translated text with its step.
     fn at_step(&self, step: u32, text: &str) -> String {
-        format!("{} · {text}", self.say(&worded!("Step {0}", step)))
+        format!("{} · {text}", self.say(phrase!("Step {0}", step)))
     }
 
     fn event(&self, step: u32) -> &Event {
@@ -104,21 +104,20 @@ impl Scene<'_> {
 
     fn violation_text(&self) -> String {
         let effect = (self.axis.length() > 0).then(|| self.event_text(self.axis.length()));
-        (effect.filter(|it| !it.is_empty()))
-            .unwrap_or_else(|| self.say(&phrase!("violation").english()))
+        (effect.filter(|it| !it.is_empty())).unwrap_or_else(|| self.say(phrase!("violation")))
     }
 
     fn title(&self) -> String {
-        self.say(&phrase!("Share of futures that end in this violation").english())
+        self.say(phrase!("Share of futures that end in this violation"))
     }
 
     fn rarity_note(&self) -> Option<String> {
         self.run.is_rare.then(|| {
-            let text = phrase!("For most of the run, random futures almost never fail.").english();
+            let text = phrase!("For most of the run, random futures almost never fail.");
             let key = phrase!("Fewest further steps to the violation: ● exact, ○ upper bound.");
             match self.run.distances.is_empty() {
-                true => self.say(&text),
-                false => format!("{} {}", self.say(&text), self.say(&key.english())),
+                true => self.say(text),
+                false => format!("{} {}", self.say(text), self.say(key)),
             }
         })
     }
@@ -128,7 +127,7 @@ impl Scene<'_> {
     }
 
     fn no_escape_note(&self, step: u32) -> String {
-        self.say(&worded!("From step {0} on, no sampled future escapes.", step))
+        self.say(phrase!("From step {0} on, no sampled future escapes.", step))
     }
 
     /// Says what the chart shows, and returns the bottom of that.
@@ -153,32 +152,32 @@ impl Scene<'_> {
     fn notes(&self) -> Vec<Note> {
         let mut notes = Vec::new();
         for rule in &self.run.missing_rules {
-            let text = self.say(&worded!("Switched off: {0}", rule.text));
+            let text = self.say(phrase!("Switched off: {0}", rule.text));
             notes.push((self.at_step(rule.step, &text), RED));
         }
         // A reason may end with the whole state of the nodes.
         let reason = Font::plain(13, RED).truncated(&self.say(&self.run.reason), 1100);
         notes.push((self.at_step(self.run.length, &reason), RED));
-        let key = phrase!("Grey: not in the causal past of the violation.").english();
-        notes.push((self.method(key), SOFT));
+        let key = phrase!("Grey: not in the causal past of the violation.");
+        notes.push((self.method(key.said()), SOFT));
         notes
     }
 
     /// The key to the lanes, followed by the models of the futures and of the search.
-    fn method(&self, key: String) -> String {
+    fn method(&self, key: Phrase) -> String {
         let mut sentences = vec![key];
         if self.axis.is_dense {
-            sentences.push(phrase!("The axis is stretched at the decisive steps.").english());
+            sentences.push(phrase!("The axis is stretched at the decisive steps."));
         }
         let hidden = self.events.lanes.len() - self.lanes.len();
         if hidden > 0 && self.lanes.len() == lanes::LANES_MAX {
-            sentences.push(worded!("Lanes not shown: {0}.", hidden));
+            sentences.push(phrase!("Lanes not shown: {0}.", hidden));
         }
         if !self.run.curve.is_empty() {
-            sentences.push(worded!("Futures: {0}.", self.run.fault_model));
+            sentences.push(phrase!("Futures: {0}.", self.run.fault_model));
         }
         if !self.run.distances.is_empty() {
-            sentences.push(worded!("Search: {0}.", self.run.search_model));
+            sentences.push(phrase!("Search: {0}.", self.run.search_model));
         }
         let sentences: Vec<String> = sentences.iter().map(|text| self.say(text)).collect();
         sentences.join(" ")

@@ -10,7 +10,7 @@ fn sample(length: u32, nodes: usize, text: &str) -> (RunReport, Events) {
     let lane = |step: u32| step as usize % nodes;
     let event = |step| Event {
         lane: Some(lane(step)),
-        label: text.to_owned(),
+        label: text.into(),
         is_cause: step % 3 != 0,
         is_fault: step % 17 == 0,
         is_stopped: step % 17 == 0,
@@ -21,7 +21,7 @@ fn sample(length: u32, nodes: usize, text: &str) -> (RunReport, Events) {
         to: lane(step),
         sent: step - 1,
         ended: Some(step),
-        text: format!("{text}?"),
+        text: format!("{text}?").into(),
         ..Message::default()
     };
     let events = Events {
@@ -33,18 +33,22 @@ fn sample(length: u32, nodes: usize, text: &str) -> (RunReport, Events) {
     };
     let middle = length / 2;
     let shares = [(0, 0), (middle, 50), (middle + 1, 100), (length, 100)];
-    let jump =
-        |step, after| Jump { step, before: after - 50, after, text: format!("jump{after} {text}") };
+    let jump = |step, after| Jump {
+        step,
+        before: after - 50,
+        after,
+        text: format!("jump{after} {text}").into(),
+    };
     let run = RunReport {
         length,
-        summary: text.to_owned(),
-        sample: text.to_owned(),
-        fault_model: text.to_owned(),
+        summary: text.into(),
+        sample: text.into(),
+        fault_model: text.into(),
         curve: shares.map(|(step, failed)| Share { step, futures: 100, failed }).to_vec(),
         jumps: vec![jump(middle, 50), jump(middle + 1, 100)],
         suspect: middle,
         no_escape_from: Some(middle + 1),
-        missing_rules: vec![MissingRule { step: middle, rule: "r".into(), text: text.to_owned() }],
+        missing_rules: vec![MissingRule { step: middle, rule: "r".into(), text: text.into() }],
         ..RunReport::default()
     };
     (run, events)
@@ -72,7 +76,7 @@ fn texts_stay_inside_and_apart_and_every_jump_is_named() {
         for text in ["accepts 13", "节点接受了提案，并且回复了提议者", &"W".repeat(300)]
         {
             let (run, events) = sample(length, nodes, text);
-            let markup = svg(&run, &events, &str::to_owned);
+            let markup = svg(&run, &events, &ToString::to_string);
             assert!(markup.contains("jump50") && markup.contains("jump100"));
             let texts = markup.lines().filter(|line| line.starts_with("<text"));
             let boxes: Vec<_> = texts.map(|line| (text_box(line), line)).collect();
@@ -89,7 +93,7 @@ fn texts_stay_inside_and_apart_and_every_jump_is_named() {
 fn user_text_is_escaped() {
     let (run, mut events) = sample(8, 2, "<b>&\u{1}");
     events.lanes[0] = "<b>".to_owned();
-    let markup = svg(&run, &events, &str::to_owned);
+    let markup = svg(&run, &events, &ToString::to_string);
     assert!(
         markup.contains("&lt;b&gt;&amp;␣") && !markup.contains("<b>") && !markup.contains('\u{1}')
     );
@@ -98,7 +102,7 @@ fn user_text_is_escaped() {
 #[test]
 fn only_the_causal_past_is_in_ink() {
     let (run, events) = sample(8, 3, "x");
-    let markup = svg(&run, &events, &str::to_owned);
+    let markup = svg(&run, &events, &ToString::to_string);
     let [grey, ink] = [canvas::GREY.0, INK.0];
     let mut dots: Vec<(i32, bool)> = (markup.lines())
         .filter(|line| [grey, ink].contains(&attribute(line, "fill")))
@@ -116,7 +120,7 @@ fn only_the_causal_past_is_in_ink() {
 #[test]
 fn a_long_run_makes_a_small_picture() {
     let (run, events) = sample(100_000, 9, "appends");
-    let markup = svg(&run, &events, &str::to_owned);
+    let markup = svg(&run, &events, &ToString::to_string);
     assert!(markup.len() < 120_000, "{} bytes", markup.len());
 }
 
@@ -127,15 +131,20 @@ fn an_upper_bound_is_not_drawn_as_an_exact_distance() {
     run.distances = [(2, 33, false), (12, 27, true)]
         .map(|(step, steps, is_exact)| Distance { step, steps, is_exact })
         .to_vec();
-    let markup = svg(&run, &events, &str::to_owned);
+    let markup = svg(&run, &events, &ToString::to_string);
     assert!(markup.contains("almost never") && markup.contains(">≤33<") && markup.contains(">27<"));
 }
 
 #[test]
 fn the_diagram_of_a_long_run_is_small_and_keeps_its_decisive_steps() {
     let (run, events) = sample(100_000, 9, "appends");
-    let diagram =
-        diagram::WhyDiagram::new(&run, &events, diagram::Answer::default(), 1000, &str::to_owned);
+    let diagram = diagram::WhyDiagram::new(
+        &run,
+        &events,
+        diagram::Answer::default(),
+        1000,
+        &ToString::to_string,
+    );
     assert!(diagram.events.len() < 100 && diagram.ticks.len() <= 9 * 251 * 2);
     assert!(diagram.lanes.iter().all(|lane| lane.stops.len() <= 251));
     let at = |step| diagram.events.iter().find(|event| event.step == step).unwrap().at;
@@ -151,7 +160,8 @@ fn the_diagram_has_the_causal_past_the_ballots_and_the_step_of_the_rule() {
     let (run, epochs) = (&analysis.report().runs[0], analysis.epochs(0));
     let answer =
         diagram::Answer { cause: analysis.cause(0), remedy: analysis.remedy(0), epochs: &epochs };
-    let diagram = diagram::WhyDiagram::new(run, analysis.events(0), answer, 1000, &str::to_owned);
+    let diagram =
+        diagram::WhyDiagram::new(run, analysis.events(0), answer, 1000, &ToString::to_string);
     assert_eq!(
         Vec::from_iter(diagram.events.iter().map(|it| it.step)),
         [2, 3, 4, 9, 10, 11, 12, 16]

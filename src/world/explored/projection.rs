@@ -4,6 +4,7 @@
 //! cannot tell two worlds with equal projections apart, so the search caches verdicts by projection.
 
 use language::Handler;
+use stdx::Phrase;
 
 use super::SplitWorld;
 use crate::model::ids::NodeId;
@@ -43,7 +44,7 @@ impl SplitWorld {
         property: &Handler,
         before: Option<&SplitWorld>,
         messages: &[&Envelope],
-    ) -> Result<bool, String> {
+    ) -> Result<bool, Phrase> {
         let (world, Some(code)) = (&self.remainder.world, self.config().code()) else {
             return Ok(true);
         };

@@ -49,7 +49,7 @@ fn search(run: &Run) -> SearchResult {
 
 fn caveat<'a>(result: &'a SearchResult, kind: &str) -> (&'a str, bool) {
     let found = result.caveats().iter().find(|caveat| caveat.kind == kind).unwrap();
-    (&found.text, found.inconclusive)
+    (found.text.as_str(), found.inconclusive)
 }
 
 fn request(operation: &str) -> Request {

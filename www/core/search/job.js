@@ -1,6 +1,5 @@
 // One order for the search worker, as a promise: for callers that need the result and show no progress.
 
-import { learn } from "../../i18n/i18n.js";
 import { searchWorker } from "../../lib/workers.js";
 import { withModule } from "../user-modules.js";
 
@@ -31,7 +30,6 @@ export function runJob(job, signal) {
       end({ problem: event.message || "the worker has stopped" });
     };
     worker.onmessage = ({ data }) => {
-      learn(data);
       if (data.kind === "progress") view = data.view;
       else
         end({

@@ -1,8 +1,8 @@
 // Requests to a computation that a search worker holds, as promises.
 
-import { learn } from "../../i18n/i18n.js";
 import { searchWorker } from "../../lib/workers.js";
 import { fieldsOf } from "../fields.js";
+import { inEnglish } from "../phrase.js";
 import { withModule } from "../user-modules.js";
 
 /** @template Answers the type of the answer to each request */
@@ -34,8 +34,7 @@ export class RequestWorker {
           reject(new Error(event.message || "the worker has stopped"));
         };
         worker.onmessage = ({ data }) => {
-          learn(data);
-          if (data.kind === "failed") reject(new Error(data.why));
+          if (data.kind === "failed") reject(Object.assign(new Error(inEnglish(data.why)), { phrase: data.why }));
           else resolve(data.answer);
         };
         worker.postMessage(withModule({ kind: this.kind, text, fields: fieldsOf({ request, ...fields }) }));

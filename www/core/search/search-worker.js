@@ -17,8 +17,8 @@ import {
   whyAnswer,
 } from "../../../pkg/consensus_playground.js";
 import { callCoreAsync, start } from "../engine.js";
+import { inPhrases } from "../phrase.js";
 import { addModuleBytes } from "../user-modules.js";
-import { withWordings } from "../worker-templates.js";
 
 /** The length of a slice: short enough that pausing feels like pausing. */
 const SLICE_MS = 40;
@@ -63,11 +63,14 @@ scope.onmessage = ({ data }) => {
   if (!paused) goOn();
 };
 
+/** The page translates the texts of such an answer. @template T @param {() => T} ask */
+const phrased = (ask) => callCoreAsync(() => inPhrases(Playground, ask));
+
 /** @param {unknown} error */
 function reason(error) {
   const known = typeof error === "object" && error !== null && !(error instanceof Error) && "message" in error;
   // An error in the core's words is about the request; anything else is a core that went down.
-  return known ? withWordings({ why: String(error.message), down: false }) : { why: String(error), down: true };
+  return known ? { why: Object(error).phrase ?? error.message, down: false } : { why: String(error), down: true };
 }
 
 /** @param {Job & {moduleBytes?: Uint8Array}} job */
@@ -77,13 +80,13 @@ async function work(job) {
   if (job.kind === "survey") {
     scope.postMessage({ kind: "done", survey: await callCoreAsync(() => surveyOf(job.text, job.seeds)) });
   } else if (job.kind === "why") {
-    const answer = await callCoreAsync(() => whyAnswer(job.fields, job.text));
-    scope.postMessage(withWordings({ kind: "done", answer }));
+    const answer = await phrased(() => whyAnswer(job.fields, job.text));
+    scope.postMessage({ kind: "done", answer });
   } else if (job.kind === "failures") {
-    scope.postMessage({ kind: "done", answer: await callCoreAsync(() => failuresAnswer(job.fields, job.text)) });
+    scope.postMessage({ kind: "done", answer: await phrased(() => failuresAnswer(job.fields, job.text)) });
   } else if (job.kind === "table") {
-    const answer = await callCoreAsync(() => tableAnswer(job.fields, job.text));
-    scope.postMessage(withWordings({ kind: "done", answer }));
+    const answer = await phrased(() => tableAnswer(job.fields, job.text));
+    scope.postMessage({ kind: "done", answer });
   } else if (job.kind === "hint") {
     const { start, solution, goal } = job.challenge;
     await explore(job, await callCoreAsync(() => hintRequest(start, solution, goal)), memory);
@@ -101,14 +104,12 @@ async function explore({ text, isGoal }, request, memory) {
     toldAt = 0;
   const tell = () => {
     toldAt = performance.now();
-    scope.postMessage(
-      withWordings({
-        kind: "progress",
-        view: explorer.view(),
-        searchedMs,
-        memoryBytes: memory.buffer.byteLength,
-      }),
-    );
+    scope.postMessage({
+      kind: "progress",
+      view: inPhrases(Playground, () => explorer.view()),
+      searchedMs,
+      memoryBytes: memory.buffer.byteLength,
+    });
   };
   while (word === "running") {
     if (paused) {
@@ -127,11 +128,13 @@ async function explore({ text, isGoal }, request, memory) {
   tell();
   const story = word === "found" ? await told(explorer, text) : null;
   const grade = isGoal === undefined ? undefined : explorer.grade(isGoal);
-  const why = grade === "undecided" ? explorer.doubt(Boolean(isGoal)) : undefined;
-  const [conclusion, caveats, report] = [explorer.conclusion(isGoal), explorer.caveats(), explorer.report()];
+  const why = grade === "undecided" ? await phrased(() => explorer.doubt(Boolean(isGoal))) : undefined;
+  const [conclusion, caveats, report] = await phrased(
+    () => /** @type {const} */ ([explorer.conclusion(isGoal), explorer.caveats(), explorer.report()]),
+  );
   const hasDeadEnd = caveats.some(({ kind }) => kind === "dead-end");
   const deadEnd = hasDeadEnd ? await callCoreAsync(() => explorer.deadEndLink()) : undefined;
-  scope.postMessage(withWordings({ kind: "done", story, grade, why, conclusion, caveats, report, deadEnd }));
+  scope.postMessage({ kind: "done", story, grade, why, conclusion, caveats, report, deadEnd });
 }
 
 /**
@@ -142,7 +145,7 @@ async function explore({ text, isGoal }, request, memory) {
  */
 async function told(explorer, text) {
   const { language, title, note } = await captioned;
-  const story = await callCoreAsync(() => explorer.story(language, title, note));
+  const story = await phrased(() => explorer.story(language, title, note));
   if (!story) return null;
   const transcript = await callCoreAsync(() => transcriptOf(story.text)).catch(() => undefined);
   const reasons = await callCoreAsync(() => reasonsOf(text, story.text, story.lines.length)).catch(() => undefined);
@@ -156,7 +159,7 @@ function sentencesAt(text, steps) {
   /** @typedef {import("../../../src/page/sentence.js").StepSentence} StepSentence */
   const run = /** @type {Playground & {sentence(index: number): StepSentence | null}} */ (Playground.fromText(text));
   try {
-    return steps.map(({ at }) => run.sentence(at)?.text ?? "");
+    return steps.map(({ at }) => inPhrases(Playground, () => run.sentence(at))?.text ?? "");
   } finally {
     run.free();
   }

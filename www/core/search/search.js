@@ -2,7 +2,6 @@
 // several at once if there are processor cores. If a worker dies, its last report is kept.
 
 import { searchWorker } from "../../lib/workers.js";
-import { learn } from "../../i18n/i18n.js";
 import { withModule } from "../user-modules.js";
 
 /** @typedef {import("../../../src/page/types.js").SearchPlan} Plan */
@@ -12,7 +11,7 @@ import { withModule } from "../user-modules.js";
  *   protocol, the scenario, the moment and the nodes' names
  * @typedef {import("../../../src/page/types.js").ExplorationView} View
  * @typedef {import("../../../src/page/types.js").Story & {transcript?: string,
- *   sentences?: import("../../../src/page/types.js").Phrase[],
+ *   sentences?: import("../phrase.js").Phrase[],
  *   reasons?: import("../../../src/page/types.js").StepReason[]}} Story
  * @typedef {{language: string, title: string, note: string}} Caption the words under which a run is sent to others
  * @typedef {"waiting"|"running"|"exhausted"|"covered"|"limited"|"found"|"stopped"|"died"} LevelState
@@ -38,7 +37,7 @@ export class Search {
   found = null;
   /** True if a random choice had too many outcomes to try them all. */
   isRandomised = false;
-  /** Why it did not even begin. */
+  /** Why it did not even begin. @type {import("../phrase.js").Phrase} */
   problem = "";
   /** The most that all workers together have held. */
   memoryMostBytes = 0;
@@ -78,11 +77,11 @@ export class Search {
   }
 
   pause() {
-    if (this.state === "running") this.#say("paused", "pause");
+    if (this.state === "running") this.#order("paused", "pause");
   }
 
   goOn() {
-    if (this.state === "paused") this.#say("running", "go");
+    if (this.state === "paused") this.#order("running", "go");
     this.#fill();
   }
 
@@ -167,7 +166,7 @@ export class Search {
   }
 
   /** @param {SearchState} state @param {"pause" | "go"} kind */
-  #say(state, kind) {
+  #order(state, kind) {
     this.#turn(state);
     for (const { worker } of this.levels) worker?.postMessage({ kind });
     this.onChange();
@@ -204,7 +203,6 @@ export class Search {
   /** @param {Level} level @param {any} data what its worker says */
   #hear(level, data) {
     if (level.worker === null) return;
-    learn(data);
     if (data.kind === "progress") {
       Object.assign(level, { view: data.view, searchedMs: data.searchedMs, memoryBytes: data.memoryBytes });
       const held = this.levels.reduce((sum, { worker, memoryBytes }) => sum + (worker ? memoryBytes : 0), 0);

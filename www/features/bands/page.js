@@ -1,7 +1,7 @@
 // The state of the page: the figure that the core has made of the script, and the time up to which it is shown.
 
 import { lastPanic } from "../../../pkg/consensus_playground.js";
-import { callCore, callCoreAsync, templateOf } from "../../core/engine.js";
+import { callCore, callCoreAsync } from "../../core/engine.js";
 import { isCoreError, reasonWords } from "../../core/errors.js";
 import { addWords } from "../../i18n/i18n.js";
 import { pageSettings } from "../../lib/query.js";
@@ -97,7 +97,7 @@ class Clock extends Playback {
  * @extends {Page<{edit: void, translated: void}>}
  */
 export class FigurePage extends Page {
-  engine = { lastPanic, wordingOf: templateOf };
+  engine = { lastPanic };
   /** Null until a script is open. */
   figure = /** @type {F} */ (/** @type {unknown} */ (null));
   /** @type {Clock} */

@@ -1,5 +1,6 @@
 // The sentences for what the core has found: the headline, and what a screen reader is told of the picture.
 
+import { inEnglish } from "../../core/phrase.js";
 import { cellsOf, groupName } from "../../drawing/layouts/bands/measures.js";
 import { namesOf } from "../../drawing/layouts/bands/operations.js";
 import { lookUp } from "../../i18n/i18n.js";
@@ -27,14 +28,18 @@ export function headline(language, { headline: claims, clients }) {
 /** The names of each value, longest first. @param {FigurePage} page */
 export function valueNamesOf(page) {
   const { values, measured, panels } = page.figure;
-  const say = (/** @type {string} */ text) =>
-    panels.map(({ protocol = "" }) => page.translators[protocol]?.say(text)).find((it) => it && it !== text) ?? text;
+  const translated = (/** @type {import("../../core/phrase.js").Phrase} */ phrase) =>
+    panels
+      .map(({ protocol = "" }) => page.translators[protocol]?.translated(phrase))
+      .find((it) => it && it !== inEnglish(phrase)) ?? inEnglish(phrase);
   return values.map((value) => {
     if (value.kind === "down") return [page.t("compare.down")];
     if (value.kind === "data") return [(!measured && lookUp(page.language, `bands.value.${value.text}`)) || value.text];
     // A name with a space is the protocol's own; any other is a client's key.
-    const fields = value.fields.map(({ name, value: held }) => `${name.includes(" ") ? say(name) : name} = ${held}`);
-    const parts = [say(value.role), ...fields].filter(Boolean);
+    const fields = value.fields.map(
+      ({ name, value: held }) => `${inEnglish(name).includes(" ") ? translated(name) : inEnglish(name)} = ${held}`,
+    );
+    const parts = [translated(value.role), ...fields].filter(Boolean);
     return parts.length === 0 ? [""] : parts.map((_, dropped) => parts.slice(0, parts.length - dropped).join(" · "));
   });
 }

@@ -80,7 +80,7 @@ export function notesOf(page, { record, isPlainBranch, ordinal, count }, isAbrid
   for (const change of changes)
     add(`${changes.length > 1 ? `${change.name} ` : ""}${difference(change).join(" → ")}`, "ink");
   for (const effect of record.effects) add(effectWords(page, effect));
-  if (error) add(page.say(error), "bad");
+  if (error) add(error, "bad");
   if (calls.length > 0 && notes.length === 0) add(page.t("code.see", { lines: calls.join(page.t("page.and")) }));
   return notes;
 }

@@ -16,12 +16,9 @@ const EFFECTS = [
  * The groups of a description list.
  * @param {import("../../run/run-page.js").RunPage} page
  * @param {CodeView} view
- * @param {(field: string) => void} goToChange
+ * @param {(name: string, label: string) => void} goToChange
  */
 export function summaryOf(page, view, goToChange) {
-  const isBuiltIn = view.source === null;
-  // The names and values of a user's source code are never translated.
-  const say = (/** @type {string} */ text) => (isBuiltIn ? page.say(text) : text);
   const group = (/** @type {Key} */ title, /** @type {(Node | string)[]} */ items, look = "") =>
     items.length > 0 &&
     h(
@@ -30,25 +27,24 @@ export function summaryOf(page, view, goToChange) {
       h("dt", null, page.t(title)),
       items.map((item) => h("dd", null, item)),
     );
-  /** @param {string} name @param {string} whole @param {(Node | string)[]} value */
-  const field = (name, whole, value) =>
+  /** @param {{name: string, label: string}} field @param {string} whole @param {(Node | string)[]} value */
+  const field = ({ name, label }, whole, value) =>
     h(
       "button",
       {
         type: "button",
         class: "code-field",
-        title: `${page.t("code.toChange", { field: say(name) })}\n${whole}`,
+        title: `${page.t("code.toChange", { field: label })}\n${whole}`,
         data: { key: `field ${name}` },
-        onclick: () => goToChange(name),
+        onclick: () => goToChange(name, label),
       },
-      h("span", null, say(name)),
+      h("span", null, label),
       " ",
       value,
     );
   const changed = view.changes.map((change) => {
-    const said = { ...change, old: say(change.old), new: say(change.new) };
-    const [old, now] = difference(said);
-    return field(change.name, `${said.old} → ${said.new}`, [
+    const [old, now] = difference(change);
+    return field(change, `${change.old} → ${change.new}`, [
       change.old ? h("del", null, old) : old,
       " → ",
       h("ins", null, now),
@@ -56,7 +52,7 @@ export function summaryOf(page, view, goToChange) {
   });
   const unchanged = view.fields
     .filter(({ name }) => !view.changes.some((change) => change.name === name))
-    .map(({ name, value }) => field(name, say(value), [say(value)]));
+    .map((it) => field(it, it.value, [it.value]));
   const hasFailed = view.traces.some(({ node, lines }) => node !== null && lines.some(({ error }) => error));
   const rules = view.rules.map(({ id, on }) =>
     h(
@@ -71,14 +67,12 @@ export function summaryOf(page, view, goToChange) {
     ),
   );
   return [
-    isBuiltIn && group("code.rules", rules.length > 0 ? rules : [page.t("code.noRule")], "code-rules"),
+    view.source === null && group("code.rules", rules.length > 0 ? rules : [page.t("code.noRule")], "code-rules"),
     group("code.changed", changed.length > 0 ? changed : [page.t(hasFailed ? "code.undone" : "code.nothing")]),
     ...EFFECTS.map(([title, kinds]) =>
       group(
         title,
-        merged(view.effects.filter(({ kind }) => kinds.includes(kind))).map((effect) =>
-          effectWords(page, { ...effect, text: say(effect.text) }),
-        ),
+        merged(view.effects.filter(({ kind }) => kinds.includes(kind))).map((effect) => effectWords(page, effect)),
       ),
     ),
     group("code.unchanged", unchanged, "code-unchanged"),

@@ -96,13 +96,12 @@ export class CodeViewer {
     });
   }
 
-  /** @param {string} name */
-  #goToChange(name) {
+  /** @param {string} name @param {string} field its label */
+  #goToChange(name, field) {
     const page = this.#page;
     this.#act(() => {
-      const { search, searched, source } = this.#stepper.goToChange(name);
+      const { search, searched } = this.#stepper.goToChange(name);
       if (search === "found") return undefined;
-      const field = source === null ? page.say(name) : name;
       return page.t(search === "limit" ? "code.field.limit" : "code.field.not-found", { field, count: searched });
     });
   }
@@ -140,7 +139,7 @@ export class CodeViewer {
     fill(this.#rows, view.source !== null && [remark && h("p", null, remark), ...this.#listing.rows(view.source)]);
     fill(
       this.#summary,
-      summaryOf(page, view, (field) => this.#goToChange(field)),
+      summaryOf(page, view, (name, label) => this.#goToChange(name, label)),
     );
     this.element.classList.toggle("code-built-in", view.source === null);
     this.#rows.scrollTop = scrollTop;

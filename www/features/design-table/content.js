@@ -41,8 +41,8 @@ export function contentOf(page, { table, designs, circumstances, cells, notes, i
   /** @param {CellView} cell @param {number} index @returns {Entry} */
   const entry = ({ state, text, failure, details, title }, index) => ({
     ...LOOKS[state],
-    text: state === "violated" ? (failure ? own(failure) : page.say(text)) : page.t(`designs.${state}`),
-    details: details.map((detail) => page.say(detail)),
+    text: state === "violated" ? (failure ? own(failure) : page.translated(text)) : page.t(`designs.${state}`),
+    details: details.map((detail) => page.translated(detail)),
     ...(state === "violated" && open && { open: () => open(index), isCurrent: title === shown }),
   });
   const [entries, width] = [cells.map(entry), circumstances.length];
@@ -53,7 +53,7 @@ export function contentOf(page, { table, designs, circumstances, cells, notes, i
     headings: [{ text: page.t("designs.design") }, ...circumstances.map(heading)],
     /** @type {Entry[][]} */
     rows: designs.map((design, row) => [heading(design), ...entries.slice(row * width, (row + 1) * width)]),
-    notes: notes.map((note) => page.say(note)).join(page.language === "zh" ? "" : " "),
+    notes: notes.map((note) => page.translated(note)).join(page.language === "zh" ? "" : " "),
     /** The header lines and options of the table, each row and each column, with their names. */
     lines: [[page.t("designs.all"), table.lines], ...named].filter(([, lines]) => lines),
     isNarrowed,

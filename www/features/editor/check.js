@@ -40,7 +40,7 @@ export function createCheck(app, code, onChange) {
     const caption = (/** @type {import("../../core/search/search.js").View} */ { why }) => ({
       language: app.language,
       title: app.t("check.counterexample"),
-      note: app.say(why ?? ""),
+      note: app.translated(why ?? ""),
     });
     const own = new Search(request, caption);
     adopt(own, without);
@@ -112,8 +112,8 @@ export function createCheck(app, code, onChange) {
         ${button(icon("cross"), () => setShown(false), { look: "plain square", label: app.t("check.close") })}
       </header>
       ${quiet([counts, " ", off.length > 0 && app.t("explore.rulesOff", { names: app.run.named(off) })])}
-      ${outcome === "exhausted" && html`<p>${app.say(own.reported?.conclusion?.summary ?? "")}</p>`}
-      ${why && html`<p class="warn">${app.withNames(app.say(why))}</p>`}
+      ${outcome === "exhausted" && html`<p>${app.translated(own.reported?.conclusion?.summary ?? "")}</p>`}
+      ${why && html`<p class="warn">${app.withNames(app.translated(why))}</p>`}
       ${own.isOpen && html`<progress aria-label=${stateWords(app, own)}></progress>`}
       ${parts}
       ${buttons(

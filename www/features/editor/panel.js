@@ -1,9 +1,10 @@
 // A protocol's source beside the stage. While the user types, the open run is replayed with the new source; if that has
 // an error, the last valid run stays and the error is shown below its line.
 
-import { protocolProblems, protocolText } from "../../../pkg/consensus_playground.js";
+import { Playground, protocolProblems, protocolText } from "../../../pkg/consensus_playground.js";
 import { callCore } from "../../core/engine.js";
-import { isCoreError, withRetry } from "../../core/errors.js";
+import { isCoreError, whyOf, withRetry } from "../../core/errors.js";
+import { inPhrases } from "../../core/phrase.js";
 import { h } from "../../lib/dom.js";
 import { yieldToBrowser } from "../../run/page.js";
 import { sourcesOf } from "../../run/saved-runs.js";
@@ -50,7 +51,7 @@ export function create(host, app) {
   /** True if the replay with the typed text was stopped. */
   let isStopped = false;
   let hasTyped = false;
-  /** The first function of the figure that was seen to fail in a run. @type {{playground?: unknown, failure?: Problem | null}} */
+  /** The first function of the figure that was seen to fail in a run. @type {{playground?: unknown, failure?: import("../../../src/page/types.js").TextProblem | null}} */
   let figure = {};
   /** True if the editor gets the focus as soon as it has its text. */
   let wantsFocus = false;
@@ -96,7 +97,10 @@ export function create(host, app) {
     try {
       const reading = callCore(() => protocolText(text));
       if (reading.problem) {
-        const found = callCore(() => protocolProblems(text)).map((one) => ({ ...one, message: app.say(one.message) }));
+        const found = callCore(() => inPhrases(Playground, () => protocolProblems(text))).map((one) => ({
+          ...one,
+          message: app.translated(one.message),
+        }));
         task.follow(null);
         // An error that is shown already is updated at once; a first one may be a half-written word.
         if (problems.length > 0) settle(found);
@@ -114,7 +118,7 @@ export function create(host, app) {
         app.fail(error);
         return;
       }
-      settle([{ line: error.line ?? 1, column: error.column ?? 1, message: app.say(error.message) }]);
+      settle([{ line: error.line ?? 1, column: error.column ?? 1, message: whyOf(app, error) }]);
     }
   }
 
@@ -202,8 +206,8 @@ export function create(host, app) {
     if (figure.playground !== playground) figure = { playground, failure: playground.figureFailure(0, FIGURE_STEPS) };
     const failure = (figure.failure ??= playground.figureFailure(frame.cursor.index, frame.cursor.index + 1));
     if (!failure) return null;
-    const where = link(app.t("protocol.figureFails", { line: failure.line }), () => code.goTo(failure));
-    return html`<p class="notice warn figure-warning" role="status">${where} ${app.say(failure.message ?? "")}</p>`;
+    const where = link(app.t("protocol.figureFails", { line: failure.line }), () => code.goTo({ line: failure.line, column: failure.column }));
+    return html`<p class="notice warn figure-warning" role="status">${where} ${app.translated(failure.message)}</p>`;
   }
 
   function isUnsaved() {

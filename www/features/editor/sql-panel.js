@@ -2,7 +2,7 @@
 // the editor marks the place.
 
 import { fetchPart } from "../../core/engine.js";
-import { isCoreError, withRetry } from "../../core/errors.js";
+import { isCoreError, whyOf, withRetry } from "../../core/errors.js";
 import { addWords } from "../../i18n/i18n.js";
 import { h } from "../../lib/dom.js";
 import { addStyles } from "../../lib/workers.js";
@@ -77,7 +77,7 @@ export class SqlPanel {
       this.#settle(null);
     } catch (error) {
       if (!isCoreError(error)) return app.fail(error);
-      const problem = { line: error.line ?? 1, column: error.column ?? 1, message: app.say(error.message) };
+      const problem = { line: error.line ?? 1, column: error.column ?? 1, message: whyOf(app, error) };
       this.#timer = window.setTimeout(() => this.#settle(problem), this.#problem ? 0 : PATIENCE_MS);
     }
   }

@@ -3,7 +3,7 @@
 import { assignmentOf, taskConclusion } from "../../../pkg/consensus_playground.js";
 import { callCoreAsync } from "../../core/engine.js";
 import { runJob } from "../../core/search/job.js";
-import { isCoreError } from "../../core/errors.js";
+import { isCoreError, whyOf } from "../../core/errors.js";
 import { keepDone } from "../../run/course-progress.js";
 import { h } from "../../lib/dom.js";
 import { icon, link, quiet } from "../../ui/components.js";
@@ -80,7 +80,7 @@ export function createTask(app) {
       else if (task.id) keepDone(task.id);
     } catch (error) {
       if (!isCoreError(error)) return app.fail(error);
-      own.problem = () => app.t(mistake, { line: error.line ?? 1, why: app.say(error.message) });
+      own.problem = () => app.t(mistake, { line: error.line ?? 1, why: whyOf(app, error) });
     }
     show();
   }
@@ -113,7 +113,7 @@ export function createTask(app) {
     const demand = /** @type {const} */ (`task.${isGoal ? "reach" : property}`);
     const states = view?.distinct.toLocaleString(app.language) ?? "";
     const why = problem ?? (isGoal ? null : view?.why);
-    const outcome = why ? app.withNames(app.say(why)) : app.t(`task.row.${story ? "found" : grade}`, { states });
+    const outcome = why ? app.withNames(app.translated(why)) : app.t(`task.row.${story ? "found" : grade}`, { states });
     const showRun = story && link(app.t("task.showRun"), () => play(story).catch((error) => app.reportError(error)));
     return html`
       <li class=${grade}>

@@ -21,6 +21,6 @@ export function captionOf(app, { form, from: { sheet } }, { property, why }) {
     title: invariant
       ? app.t("explore.title.breaks", { property: plain(invariant.id, sheet) })
       : app.t("explore.title.reaches", { goal: property ? propertyWords(app, property) : goal }),
-    note: property && why ? app.say(why) : app.t("explore.reached", { goal }),
+    note: property && why ? app.translated(why) : app.t("explore.reached", { goal }),
   };
 }

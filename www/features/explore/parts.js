@@ -46,4 +46,4 @@ export function propertyWords(app, word) {
 }
 
 /** The name of a counterexample that needs no rule off. @param {App} app @param {string} id */
-export const counterexampleName = (app, id) => app.say(id.replaceAll("-", " "));
+export const counterexampleName = (app, id) => app.translated(id.replaceAll("-", " "));

@@ -31,7 +31,7 @@ const opened = new WeakMap();
 /** @param {App} app @param {Search} search @param {Template} statistics */
 export function resultView(app, search, statistics) {
   if (search.isOpen) return statistics;
-  if (search.state === "refused") return html`<p class="warn" role="alert">${app.say(search.problem)}</p>`;
+  if (search.state === "refused") return html`<p class="warn" role="alert">${app.translated(search.problem)}</p>`;
   const result = search.state === "found" ? foundRun(app, search) : [caveatList(app, search), coverage(app, search)];
   const isOpenSource = search.text.includes(app.run.playground.program()?.trim() ?? "\0");
   const report = reportView(app, search, (line) => isOpenSource && app.panels.show("protocol", { line, search }));
@@ -85,7 +85,7 @@ function foundRun(app, search) {
         <b>${violationWords(app, search) || app.t("explore.reached", { goal: goalWords(app, search.form) })}</b>
         ${invariant && ` ${invariant.text}`}
       </p>
-      ${property && html`<p class="why">${withNames(app, search, app.say(why ?? ""))}</p>`}
+      ${property && html`<p class="why">${withNames(app, search, app.translated(why ?? ""))}</p>`}
       ${quiet(app.t(within, { budget: budgetWords(app, found.budget) }) + seedWords(app, found.seed))}
     </div>
     ${caveatList(app, search)}
@@ -98,7 +98,7 @@ function foundRun(app, search) {
     <ol class="explore-run">
       ${story.lines.map(
         (line, index) =>
-          html`<li><code>${app.say(line)}</code><small>${withNames(app, search, reasonWords(app, story, index))}</small></li>`,
+          html`<li><code>${app.translated(line)}</code><small>${withNames(app, search, reasonWords(app, story, index))}</small></li>`,
       )}
     </ol>
     ${copyable(link, html`<input type="text" readonly .value=${address} aria-label=${link}>`)}
@@ -191,7 +191,7 @@ function limits(app, search) {
     app.t("explore.assumes.budget"),
     app.t("explore.assumes.time"),
     ...search.caveats.map(
-      ({ kind, text }) => ROUTINE.includes(kind) && !["budget", "cluster"].includes(kind) && app.say(text),
+      ({ kind, text }) => ROUTINE.includes(kind) && !["budget", "cluster"].includes(kind) && app.translated(text),
     ),
     ...PRUNED.map(
       (name, index) =>

@@ -99,14 +99,11 @@ function candidates(app) {
   /** @type {Candidate[]} */
   const all = [];
   /** @param {Action} action @param {string} template its line, as the core's tables have it @param {string[]} values */
-  const add = (action, template, ...values) =>
-    all.push({
-      action,
-      label:
-        app.run.playground.translator?.phrase({ template, values }) ??
-        template.replace(/\{(\d)\}/g, (_, index) => values[index]),
-      key: Object.values(action).join("-"),
-    });
+  const add = (action, template, ...values) => {
+    const english = template.replace(/\{(\d)\}/g, (_, index) => values[index]);
+    const label = app.translated({ english, template, values: values.map((value) => ({ english: value })) });
+    all.push({ action, label, key: Object.values(action).join("-") });
+  };
   const end = Math.min(messages.length, MESSAGES_MAX * MESSAGE_STRIDE);
   for (let at = 0; at < end; at += MESSAGE_STRIDE) {
     const message = messages[at + MESSAGE.id];

@@ -15,7 +15,7 @@ import { manualAddress } from "../../ui/manual.js";
 import { Computation } from "./computation.js";
 import { RowRun } from "./row-run.js";
 import { failureTable, latencyCard } from "./tables.js";
-import { say } from "./words.js";
+import { failureText } from "./words.js";
 
 /** @import { App } from "../../run/app.js" */
 /** @import { Family, Terms } from "../../core/search-terms.js" */
@@ -120,10 +120,10 @@ class FailuresPanel {
       const again = button(app.t("error.again"), () => this.#refresh());
       return message(html`${app.t("failures.failed", { why: whyOf(app, error) })} ${again}`);
     }
-    if (!table) return message(refusal && state === "done" ? say(app, refusal) : app.t("failures.computing"));
+    if (!table) return message(refusal && state === "done" ? failureText(app, refusal) : app.t("failures.computing"));
     const [{ shown }, manual] = [this.#rowRun, manualAddress("sites")];
     const hint = app.t(state === "running" ? "failures.computing" : "failures.hint");
-    const remarks = [...table.remarks.map((remark) => say(app, remark)), hint];
+    const remarks = [...table.remarks.map((remark) => failureText(app, remark)), hint];
     // The open row may be from an earlier stage of the table.
     const marked = table.rows.find((row) => shown && inEnglish(row.name) === inEnglish(shown.name)) ?? null;
     return html`

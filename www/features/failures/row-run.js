@@ -93,7 +93,7 @@ export class RowRun {
     try {
       // The run can be shared, so it has both languages. Offline, English will do.
       const chinese = await loadChinese().then(
-        (say) => row.narration.map(say),
+        (inChinese) => row.narration.map(inChinese),
         () => [],
       );
       if (isOutdated()) return;

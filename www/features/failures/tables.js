@@ -2,7 +2,7 @@
 
 import { html } from "../../ui/html.js";
 import { VerdictTable } from "../../ui/verdict-table.js";
-import { say } from "./words.js";
+import { failureText } from "./words.js";
 
 /** @import { App } from "../../run/app.js" */
 /** @import { Cell, Latency, Row, Table } from "../../../src/page/failures.js" */
@@ -17,17 +17,17 @@ const verdicts = new VerdictTable("failure-rows");
 export function failureTable(app, { headings, rows }, shown, open) {
   /** @param {Cell} cell @param {number} column */
   const entry = ({ text, details, mood }, column) => ({
-    text: say(app, text),
-    details: details.map((detail) => say(app, detail)),
+    text: failureText(app, text),
+    details: details.map((detail) => failureText(app, detail)),
     mood,
     icon: column === 0 ? ICONS[mood] : undefined,
   });
   verdicts.element.classList.toggle("roomy", rows.length <= ROOMY_ROWS_MAX);
   verdicts.update({
     label: app.t("failures.title"),
-    headings: headings.map((heading) => ({ text: say(app, heading) })),
+    headings: headings.map((heading) => ({ text: failureText(app, heading) })),
     rows: rows.map((row) => [
-      { text: say(app, row.name), isCurrent: row === shown, open: () => open(row) },
+      { text: failureText(app, row.name), isCurrent: row === shown, open: () => open(row) },
       ...row.cells.map(entry),
     ]),
   });
@@ -43,8 +43,8 @@ export function latencyCard(app, { sites, latencies }, shown) {
   /** @param {Latency} latency */
   const bar = ({ text, totalMs, accessMs }) =>
     totalMs === null || accessMs === null
-      ? html`<td class="no-latency">${say(app, text)}</td>`
-      : html`<td>${part("access", accessMs)}${part("cluster", totalMs - accessMs)}<b>${say(app, text)}</b></td>`;
+      ? html`<td class="no-latency">${failureText(app, text)}</td>`
+      : html`<td>${part("access", accessMs)}${part("cluster", totalMs - accessMs)}<b>${failureText(app, text)}</b></td>`;
   /** @param {string} name @param {number} site */
   const line = (name, site) =>
     html`<tr><th scope="row">${name}</th>${columns.map((column) => bar(column.sites[site]))}</tr>`;
@@ -52,7 +52,7 @@ export function latencyCard(app, { sites, latencies }, shown) {
     <div class="failures-card latencies">
       <table>
         <caption>${app.t("failures.latency")}</caption>
-        <thead><tr><td></td>${columns.map(({ heading }) => html`<th scope="col">${say(app, heading)}</th>`)}</tr></thead>
+        <thead><tr><td></td>${columns.map(({ heading }) => html`<th scope="col">${failureText(app, heading)}</th>`)}</tr></thead>
         <tbody>${sites.map(line)}</tbody>
       </table>
       <p aria-hidden="true">

@@ -5,24 +5,19 @@ import { addWords } from "../../i18n/i18n.js";
 import { textOf } from "../../lib/files.js";
 import english from "../../locale/en.failures.js";
 
-/** @import { Phrase } from "../../../src/page/failures.js" */
+/** @import { Phrase } from "../../core/phrase.js" */
 
 let inChinese = inEnglish;
 
-/** In these phrases every plain value is a name or a number, so none is looked up. */
+/** In these phrases every single word in a hole is a name or a number, so none is looked up. */
 export async function loadChinese() {
-  const { filled, tableOf } = await import("../../i18n/messages.js");
-  const { words } = await tableOf("failures", textOf);
-  inChinese = (phrase) =>
-    typeof phrase === "string"
-      ? phrase
-      : filled(words[phrase.plural ?? phrase.template] ?? phrase.template, (hole) =>
-          inChinese(phrase.values[Number(hole)]),
-        );
+  const { Translator, tableOf } = await import("../../i18n/messages.js");
+  const translator = new Translator(await tableOf("failures", textOf));
+  inChinese = (phrase) => translator.translated(phrase, () => true);
   return inChinese;
 }
 
 addWords(english, async () => (await Promise.all([import("../../locale/zh.failures.js"), loadChinese()]))[0]);
 
 /** @param {import("../../run/app.js").App} app @param {Phrase} phrase */
-export const say = (app, phrase) => (app.language === "zh" ? inChinese : inEnglish)(phrase);
+export const failureText = (app, phrase) => (app.language === "zh" ? inChinese : inEnglish)(phrase);

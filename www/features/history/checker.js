@@ -1,9 +1,15 @@
 // Checks one history at a time in slices, for whoever is at the other end of a port. Between two slices
 // messages are read, so that a check can be stopped or another one begun.
 
-import init, { Judging, consistencyModels, coreExports, judgeLoaded } from "../../../pkg/consensus_playground.js";
+import init, {
+  Judging,
+  Playground,
+  consistencyModels,
+  coreExports,
+  judgeLoaded,
+} from "../../../pkg/consensus_playground.js";
+import { inPhrases } from "../../core/phrase.js";
 import { compiled } from "../../lib/files.js";
-import { withWordings } from "../../core/worker-templates.js";
 
 /**
  * The questions: a history to check, by all models, or with `byLevels` by the levels of isolation if it has
@@ -28,7 +34,7 @@ import { withWordings } from "../../core/worker-templates.js";
  *   | {kind: "standing", id: number, standing: Standing, conclusion: Conclusion} | {kind: "done" | "stopped", id: number}
  *   | {kind: "levels", id: number, levels: Level[], conclusion: Conclusion}
  *   | {kind: "preview", id: number, preview: Preview | null}
- *   | {kind: "wrong", id: number, message: string, line: number | null}
+ *   | {kind: "wrong", id: number, message: import("../../core/phrase.js").Phrase, line: number | null}
  *   | {kind: "picture", id: number, model: string, picture: Picture} | {kind: "failed", id: number, message: string}} Answer
  * @typedef {{onmessage: ((event: MessageEvent) => void) | null, postMessage(answer: Answer): void}} Port
  */
@@ -101,12 +107,14 @@ export function serve(port, sliceMs) {
     port.postMessage({ kind: "opened", id, facts: judging.facts() });
     /** @param {string} model @param {Verdict} verdict */
     const addCycle = (model, verdict) => {
-      if (verdict.anomaly && verdict.anomaly.circle.length > 1) verdict.cycle = judging.cycle(model);
+      if (verdict.anomaly && verdict.anomaly.circle.length > 1)
+        verdict.cycle = inPhrases(Playground, () => judging.cycle(model));
     };
-    const levels = byLevels ? judging.levels() : [];
+    const conclusion = () => inPhrases(Playground, () => judging.conclusion());
+    const levels = byLevels ? inPhrases(Playground, () => judging.levels()) : [];
     if (levels.length > 0) {
       for (const level of levels) addCycle(level.id, level.verdict);
-      port.postMessage(withWordings({ kind: "levels", id, levels, conclusion: judging.conclusion() }));
+      port.postMessage({ kind: "levels", id, levels, conclusion: conclusion() });
       if (running === id) running = 0;
       return port.postMessage({ kind: "done", id });
     }
@@ -116,7 +124,7 @@ export function serve(port, sliceMs) {
       const began = performance.now();
       let now = began;
       while (now - began < sliceMs) {
-        const standing = /** @type {Standing} */ (judging.advance(share));
+        const standing = /** @type {Standing} */ (inPhrases(Playground, () => judging.advance(share)));
         const passed = performance.now() - now;
         now += passed;
         // A quarter of a slice each, whatever a step costs here.
@@ -124,7 +132,7 @@ export function serve(port, sliceMs) {
         if (standing.model && standing.verdict) addCycle(standing.model, standing.verdict);
         if (standing.verdict || now - toldAt > 100) {
           toldAt = now;
-          port.postMessage(withWordings({ kind: "standing", id, standing, conclusion: judging.conclusion() }));
+          port.postMessage({ kind: "standing", id, standing, conclusion: conclusion() });
         }
         if (standing.judged === standing.of) {
           if (running === id) running = 0;
@@ -141,7 +149,7 @@ export function serve(port, sliceMs) {
     if (running === id) running = 0;
     // An error in the core's words; anything else is a defect or a want of memory.
     if (!(error instanceof Error) && typeof error?.message === "string") {
-      port.postMessage(withWordings({ kind: "wrong", id, message: error.message, line: error.line ?? null }));
+      port.postMessage({ kind: "wrong", id, message: error.phrase ?? error.message, line: error.line ?? null });
     } else {
       port.postMessage({ kind: "failed", id, message: String(error) });
     }

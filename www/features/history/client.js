@@ -1,7 +1,6 @@
 // Asks the worker to check, or, where there can be none, the page itself in slices that nobody feels.
 
 import { historyWorkerModule, historyWorker } from "../../lib/workers.js";
-import { learn } from "../../i18n/i18n.js";
 
 /** @typedef {import("./checker.js").Answer} Answer */
 /** @typedef {import("./checker.js").Models} Models */
@@ -119,12 +118,11 @@ export class Checker {
   }
 
   /**
-   * @param {Answer & {wordings?: Map<string, string[]>}} answer
+   * @param {Answer} answer
    * @param {(value?: unknown) => void} ready
    * @param {(error: Error) => void} failed
    */
   #hear(answer, ready, failed) {
-    learn(answer);
     if (answer.kind === "ready") {
       this.models = answer.models;
       ready();

@@ -23,7 +23,7 @@ export const drawCycle = (app, cycle) =>
     const root = h("div");
     // The core escapes all text of the history.
     root.innerHTML = cycle.markup;
-    for (const text of root.querySelectorAll("[data-say]")) text.textContent = reasonWords(app, text.textContent ?? "");
+    root.querySelectorAll("[data-say]").forEach((it, index) => (it.textContent = reasonWords(app, cycle.texts[index])));
     const drawn = root.firstElementChild;
     if (drawn instanceof HTMLElement) keepBent(drawn);
     return drawn;

@@ -1,6 +1,7 @@
 // The verdict on one model with its evidence: the conflicting operations and the cycle of dependencies behind a
 // violation, and the orders of operations that the checker found.
 
+import { inEnglish } from "../../core/phrase.js";
 import { reasonWords } from "../../i18n/reasons.js";
 import { button, buttons, icon, quiet } from "../../ui/components.js";
 import { html, keyed } from "../../ui/html.js";
@@ -52,8 +53,9 @@ export function evidence(app, { record, overlay, jump }, model) {
  * @param {App} app
  * @param {import("../../../crates/consistency/src/types.js").AnomalyView} anomaly
  */
-export function excludes(app, { name, also, excludes: levels }) {
-  const names = also ? app.t("consistency.alsoCalled", { name, also: app.say(also) }) : name;
+export function excludes(app, { name: phrase, also, excludes: levels }) {
+  const name = inEnglish(phrase);
+  const names = also ? app.t("consistency.alsoCalled", { name, also: app.translated(also) }) : name;
   return html`
     <p class="quiet" data-key="excludes">${app.t("consistency.excludes", { name: names, list: levels.join(", ") })}</p>`;
 }

@@ -1,6 +1,7 @@
 // The middle of a history's page: the evidence for the verdict on one model.
 
 import { lookUp } from "../../i18n/i18n.js";
+import { inEnglish } from "../../core/phrase.js";
 import { reasonWords } from "../../i18n/reasons.js";
 import { h } from "../../lib/dom.js";
 import { icon, quiet } from "../../ui/components.js";
@@ -24,7 +25,7 @@ export function fileEvidence(app, check, model, inTime) {
   const verdict = check.verdicts.get(model);
   if (verdict?.cycle) {
     // An excerpt has garbage reads beside its cycle.
-    const isOnlyReason = verdict.why.startsWith(`${verdict.anomaly?.name}:`);
+    const isOnlyReason = inEnglish(verdict.why).startsWith(`${inEnglish(verdict.anomaly?.name ?? "")}:`);
     return [drawCycle(app, verdict.cycle), !isOnlyReason && quiet(capital(reasonWords(app, verdict.why)))];
   }
   if (model === "idle") return inTime();

@@ -51,7 +51,7 @@ export function createFilePage(app, openAnother) {
     });
   }
 
-  /** @param {string} name @param {string | null} text null if the file is too large @param {string[]} omitted */
+  /** @param {string} name @param {string | null} text null if the file is too large @param {import("../../core/phrase.js").Phrase[]} omitted */
   function open(name, text, omitted) {
     if (check) check.checker.close();
     else leave = viewHistory(app).enter("history", close);
@@ -154,7 +154,7 @@ export function createFilePage(app, openAnother) {
     const all = conclusion ? [...omitted, ...(conclusion.omitted ?? []).map(({ text }) => text)] : [];
     return (
       all.length > 0 &&
-      html`<p class="omitted">${all.map((text) => app.say(text)).join(app.language === "zh" ? "" : " ")}</p>`
+      html`<p class="omitted">${all.map((text) => app.translated(text)).join(app.language === "zh" ? "" : " ")}</p>`
     );
   }
 
@@ -162,7 +162,8 @@ export function createFilePage(app, openAnother) {
   function middle(check, model) {
     const { text, state, why, wrongLine, preview } = check;
     if (text === null) return quiet(app.t("history.larger"));
-    const reason = state === "wrong" && html`<p class="reason" role="alert">${capital(app.say(why, isQuoted))}</p>`;
+    const reason =
+      state === "wrong" && html`<p class="reason" role="alert">${capital(app.translated(why, isQuoted))}</p>`;
     if (preview && shownView(check) === "columns")
       return html`${mappingView(app, check, preview, () => (view = "columns"))}${reason}`;
     if (state === "wrong")

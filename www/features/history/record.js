@@ -52,6 +52,7 @@ export class Record {
   /** @type {"idle"|"running"|"done"|"stopped"|"wrong"|"failed"} */
   state = "idle";
   /** Why nothing can be checked. */
+  /** @type {import("../../core/phrase.js").Phrase} */
   why = "";
 
   /** @type {Map<string, Known>} */
@@ -133,7 +134,7 @@ export class Record {
     this.standing = null;
   }
 
-  /** @param {"done"|"stopped"|"wrong"|"failed"} state @param {string} [why] */
+  /** @param {"done"|"stopped"|"wrong"|"failed"} state @param {import("../../core/phrase.js").Phrase} [why] */
   #rest(state, why = "") {
     this.state = state;
     this.why = why;

@@ -1,6 +1,6 @@
 // Gets the user's node modules into a page: a file that is opened, and one that a scenario names.
 
-import { isCoreError, whyOf } from "../../core/errors.js";
+import { isCoreError, phraseOf, whyOf } from "../../core/errors.js";
 import { termTable } from "../../core/search-terms.js";
 import { addModuleFile, nameOf, satisfies } from "../../core/user-modules.js";
 import { addWords, attachTranslator, fetchWords } from "../../i18n/i18n.js";
@@ -70,5 +70,8 @@ async function refusal(page, file, error) {
   const own = { translator: null };
   const table = await termTable().catch(() => null);
   await attachTranslator(page, own, table?.modules.protocol);
-  return page.t("module.refused", { file: file.name, why: own.translator?.say(error.message) ?? error.message });
+  return page.t("module.refused", {
+    file: file.name,
+    why: own.translator?.translated(phraseOf(error)) ?? error.message,
+  });
 }

@@ -71,8 +71,8 @@ export function create(host, app) {
     const expectations = readExpectations().map(expectationRow);
     const limits = app.run.playground.bounds();
     const caveats = app.run.playground.caveats();
-    const { verdict, summary: english } = app.run.playground.invariantsConclusion();
-    const summary = app.say(english);
+    const { verdict, summary: phrase } = app.run.playground.invariantsConclusion();
+    const summary = app.translated(phrase);
     const needsReason =
       verdict === "inconclusive" && ![...limits, ...caveats.map(({ text }) => text)].includes(summary);
     const allHold = verdict === "holds" ? app.t("checks.allHold") : "";

@@ -1,5 +1,6 @@
 // The scenario as text, to read, change and apply. What the user has typed is never overwritten, whatever the run does.
 
+import { whyOf } from "../../core/errors.js";
 import { noteRounding } from "../../core/rounding.js";
 import { h } from "../../lib/dom.js";
 import { CodeEditor } from "../../ui/code-editor.js";
@@ -94,7 +95,7 @@ export function create(host, app) {
         </p>
         <div class="editor-message" role="alert">
           ${at && [link(app.t("scenario.place", { line: at.line, column: at.column }), () => editor.goTo(at)), app.t("page.colon")]}
-          ${error && app.say(error.message)}
+          ${error && whyOf(app, error)}
         </div>
         ${editorHost}
         <div>${guard([app.language, app.run.sheet], () => reference(app))}</div>

@@ -97,7 +97,7 @@ export class Draft {
     const known = Object.entries(NETWORKS);
     const own = known.some(([, line]) => line === about.network) ? [] : [about.network];
     return [
-      ...own.map((line) => ({ value: line, words: app.say(line), text: app.t("new.network.own") })),
+      ...own.map((line) => ({ value: line, words: about.networkText, text: app.t("new.network.own") })),
       ...known.map(([key, line]) => ({
         value: line,
         words: app.t(`new.network.${key}`),

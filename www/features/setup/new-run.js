@@ -2,7 +2,7 @@
 // A subject starts from its play scenario. The user's own source or module starts from the setup of the open run.
 
 import { fetchMore } from "../../core/engine.js";
-import { isCoreError } from "../../core/errors.js";
+import { isCoreError, phraseOf } from "../../core/errors.js";
 import { scenarioList } from "../../core/json-files.js";
 import { plain } from "../../core/names.js";
 import { sourceOf, termTable } from "../../core/search-terms.js";
@@ -77,7 +77,7 @@ export async function openNewRun(app, onError, subjectId) {
         dialog.close();
         return app.fail(error);
       }
-      [meaning, problem] = ["", (draft.translator ?? app).say(error.message)];
+      [meaning, problem] = ["", (draft.translator ?? app).translated(phraseOf(error))];
     }
     render(form(), dialog);
   }

@@ -72,7 +72,7 @@ export function createSurvey(app, show) {
         <summary>${app.t("survey.title")}</summary>
         ${quiet(app.t("survey.about"))}
         ${button(app.t(running ? "survey.stop" : "survey.measure"), () => (running ? running.abort() : measure()))}
-        <p role="status" class="quiet">${running ? app.t("survey.running") : app.say(problem) || advice}</p>
+        <p role="status" class="quiet">${running ? app.t("survey.running") : app.translated(problem) || advice}</p>
         <div>${series.length > 0 && [stalenessChart(app, series), latencyBars(app, series, SEEDS)]}</div>
       </details>`;
   };

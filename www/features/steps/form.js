@@ -1,6 +1,6 @@
 // The form for a note, a callout, a question or the title. Typed text is saved when the user turns to something else.
 
-import { isCoreError } from "../../core/errors.js";
+import { isCoreError, whyOf } from "../../core/errors.js";
 import { clamp } from "../../drawing/geometry.js";
 import { button, withValue } from "../../ui/components.js";
 import { html, live } from "../../ui/html.js";
@@ -60,7 +60,7 @@ export class TextForm {
     } catch (error) {
       if (!isCoreError(error)) throw error;
       this.#isFinished = false;
-      this.#problem = app.t("talk.notSaved", { why: app.say(error.message) });
+      this.#problem = app.t("talk.notSaved", { why: whyOf(app, error) });
       this.listener.changed();
       return false;
     }

@@ -1,6 +1,5 @@
 // The templates of the list. A note heads the steps that lead to it; callouts and questions stand below their step.
 
-import { phraseText } from "../../core/phrase.js";
 import { button, icon } from "../../ui/components.js";
 import { html } from "../../ui/html.js";
 import { obstacleText } from "./edits.js";
@@ -102,10 +101,10 @@ function leftOut(panel, { struck, unlisted, unmet }) {
     struck.map(({ text, reason }) => {
       const why = obstacleText(app, reason);
       const explanation = reason.code === "deleted" ? [why, undoButton(panel)] : app.t("talk.impossible", { why });
-      return line(phraseText(app.run.playground, text), explanation);
+      return line(app.withNames(text), explanation);
     }),
     unlisted > 0 && line("…", app.t("talk.unlisted", { count: unlisted })),
-    unmet.map(([text, actual]) => line(text, app.t("talk.unmet", { why: app.say(actual) }))),
+    unmet.map(([text, actual]) => line(text, app.t("talk.unmet", { why: actual }))),
   ];
 }
 
@@ -118,7 +117,7 @@ function sentence(panel, index, isCurrent, row) {
       <button type="button" class="talk-step" aria-current=${isCurrent && "step"} tabindex=${isCurrent ? 0 : -1}
         ?data-routine=${Boolean(isRoutine)} @click=${() => panel.select(index)}>
         <span class="talk-number">${index} </span>
-        <span class="talk-text">${text ? phraseText(app.run.playground, text) : app.t("talk.start")}
+        <span class="talk-text">${text ? app.withNames(text) : app.t("talk.start")}
           ${isViolation && html` <strong>${app.t("talk.violation")}</strong>`}</span>
         ${origin && html`<small data-origin=${origin}> ${app.t(`talk.origin.${origin}`)}</small>`}
       </button>

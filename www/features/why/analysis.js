@@ -1,6 +1,9 @@
 // One analysis as the page holds it: the report so far, its pictures in the page's language, and its escapes.
 
+import { inEnglish } from "../../core/phrase.js";
 import { WhyWorker } from "../../core/search/why-worker.js";
+
+/** @import { Phrase } from "../../core/phrase.js" */
 
 /** The work of one request, about 50 ms. Other requests are served between two of them. */
 const SLICE_WORK = 1_000_000;
@@ -19,8 +22,8 @@ export class Analysis {
   #isAdvancing = false;
   /** @type {(() => void)[]} */
   #waiting = [];
-  /** The English texts that pictures have used. @type {Set<string>} */
-  #texts = new Set();
+  /** The phrases that pictures have used, by their English. @type {Map<string, Phrase>} */
+  #phrases = new Map();
 
   /** @param {string} text the run @param {string} property empty for the first violation @param {() => void} onChange */
   constructor(text, property, onChange) {
@@ -86,18 +89,18 @@ export class Analysis {
    * @template {"picture" | "diagram"} Request an SVG file, or the data for a scene
    * @param {Request} request
    * @param {{run: number, width?: number, chart?: boolean}} target
-   * @param {(english: string) => string} say
+   * @param {(phrase: Phrase) => string} translate
    * @returns {Promise<import("../../core/search/why-worker.js").Answers[Request][0]>}
    */
-  async translated(request, target, say) {
+  async translated(request, target, translate) {
     for (;;) {
-      const english = [...this.#texts];
-      const fields = { ...target, english, translated: english.map(say) };
+      const [english, phrases] = [[...this.#phrases.keys()], [...this.#phrases.values()]];
+      const fields = { ...target, english, translated: phrases.map(translate) };
       const [picture, untranslated] = await this.#worker.ask(request, fields);
       // NUL separates fields.
-      const missing = untranslated.filter((text) => say(text) !== text && !text.includes("\0"));
+      const missing = untranslated.filter((it) => translate(it) !== inEnglish(it) && !inEnglish(it).includes("\0"));
       if (missing.length === 0) return picture;
-      for (const text of missing) this.#texts.add(text);
+      for (const phrase of missing) this.#phrases.set(inEnglish(phrase), phrase);
     }
   }
 

@@ -81,14 +81,14 @@ export function createWhyButton(app) {
     const worker = (prober = new WhyWorker());
     const conclusion = await worker.ask("failure", {}, playground.text()).finally(() => worker.end());
     if (!conclusion) return;
-    const { say } = await import("./words.js");
+    const { analysisText } = await import("./words.js");
     await fetchWords(app.language);
     if (playground !== app.run.playground) return;
     const [{ kind, text }] = conclusion.reasons;
     if (kind !== "expectation") failingBranch = branch;
     const words = (/** @type {boolean} */ hasEnded) =>
-      say(app, conclusion.summary).replace(/[.。]$/, app.t("page.colon")) +
-      (hasEnded ? say(app, text) : app.t("why.playToEnd"));
+      analysisText(app, conclusion.summary).replace(/[.。]$/, app.t("page.colon")) +
+      (hasEnded ? analysisText(app, text) : app.t("why.playToEnd"));
     app.run.setFailure({ branch, index: length, words });
   }
 

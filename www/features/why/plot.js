@@ -3,8 +3,7 @@
 import { SvgView } from "../../drawing/backends/svg-view.js";
 import { h } from "../../lib/dom.js";
 
-/** @import { WhyColumn } from "../../../src/page/types.js" */
-/** @import { WhyLayout } from "../../drawing/layouts/why/why.js" */
+/** @import { WhyColumn, WhyLayout } from "../../drawing/layouts/why/why.js" */
 
 /** @type {Record<string, number | undefined>} */
 const MOVES = { ArrowLeft: -1, ArrowRight: 1, PageUp: 10, PageDown: -10, Home: -Infinity, End: Infinity };

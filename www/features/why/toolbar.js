@@ -1,9 +1,9 @@
 // The controls below the picture: the choice of run, the buttons to the code, progress, the chart and the download.
 
-import { whyOf } from "../../core/errors.js";
+import { isLost, phraseOf, whyOf } from "../../core/errors.js";
 import { button, icon } from "../../ui/components.js";
 import { html } from "../../ui/html.js";
-import { say } from "./words.js";
+import { analysisText } from "./words.js";
 
 /** @typedef {import("./why.js").WhyView} WhyView */
 
@@ -35,7 +35,8 @@ export function toolbar(view) {
 
 /** @param {WhyView} view */
 function status({ app, analysis: { state, report, error, isExplained }, notice, diagram }) {
-  if (state === "failed") return app.t("why.failed", { why: say(app, whyOf(app, error)) });
+  if (state === "failed")
+    return app.t("why.failed", { why: isLost(error) ? whyOf(app, error) : analysisText(app, phraseOf(error)) });
   if (notice) return app.t(notice.key, { step: notice.step });
   if (state === "stopped") return app.t("why.stopped");
   if (state === "done") return diagram?.steps === 0 ? "" : app.t("why.phase.done");
@@ -63,7 +64,7 @@ function codeButtons(view) {
   const { app, run } = view;
   if (!run) return null;
   const jumps = view.analysis.hasChart ? run.jumps : [];
-  const texts = new Map([...run.missingRules, ...jumps].map(({ step, text }) => [step, say(app, text)]));
+  const texts = new Map([...run.missingRules, ...jumps].map(({ step, text }) => [step, analysisText(app, text)]));
   const steps = new Set([...texts.keys(), ...(view.diagram?.suspects ?? [])]);
   const others = [...steps].filter((step) => step !== run.suspect).sort((one, other) => one - other);
   // A consistency model is checked on the history, by no line of the source.

@@ -2,7 +2,7 @@
 // escapes or reads code, and ends when another run is opened.
 
 import { fetchMore } from "../../core/engine.js";
-import { phraseText } from "../../core/phrase.js";
+import { withNames } from "../../core/node-names.js";
 import { canvasText } from "../../drawing/backends/canvas.js";
 import { axisLength, whyLayout } from "../../drawing/layouts/why/why.js";
 import { h } from "../../lib/dom.js";
@@ -19,7 +19,7 @@ import { headlineView, outcomeView } from "./answer.js";
 import { createPlot } from "./plot.js";
 import { RunPair } from "./run-pair.js";
 import { toolbar } from "./toolbar.js";
-import { say } from "./words.js";
+import { analysisText } from "./words.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../run/run.js").Headline} Headline */
@@ -59,7 +59,7 @@ export class WhyView {
   #isSuspended = false;
   /**
    * The escapes that are branches already. The replay with the missing rule has no step.
-   * @type {{run: number, step: number | null, branch: number, from: number, length: number, summary: string}[]}
+   * @type {{run: number, step: number | null, branch: number, from: number, length: number, summary: import("../../core/phrase.js").Phrase}[]}
    */
   #escapes = [];
   /** This view's headline, and the one that it covers. @type {{own: Headline | null, covered: Headline | null}} */
@@ -106,7 +106,7 @@ export class WhyView {
   get markedClause() {
     const { playground } = this.app.run;
     const marked = this.#isOnBranch && playground.sentence(this.diagram?.decisiveStep ?? 0)?.marked;
-    return marked ? phraseText(playground, marked) : "";
+    return marked ? withNames(playground, marked) : "";
   }
 
   get original() {
@@ -233,7 +233,7 @@ export class WhyView {
       this.#isDownloading = false;
       if (analysis.state !== "done" || !analysis.hasChart) return;
     }
-    const markup = await analysis.translated("picture", { run: this.runIndex }, (text) => say(app, text));
+    const markup = await analysis.translated("picture", { run: this.runIndex }, (text) => analysisText(app, text));
     const name = fileName(app.words(app.run.about.title), app.run.sheet.id);
     saveFile(`${name}-why.svg`, new Blob([markup], { type: "image/svg+xml" }));
   }
@@ -266,7 +266,7 @@ export class WhyView {
     this.#addBranch(step, found.from, found.summary);
   }
 
-  /** Records the run's new branch as an escape, and plays it. @param {number | null} step @param {number} from @param {string} summary */
+  /** Records the run's new branch as an escape, and plays it. @param {number | null} step @param {number} from @param {import("../../core/phrase.js").Phrase} summary */
   #addBranch(step, from, summary) {
     this.app.run.markModified();
     const { branch, length } = this.app.run.playground.cursor();
@@ -286,14 +286,14 @@ export class WhyView {
     return true;
   }
 
-  /** @param {import("../../../src/page/types.js").WhyColumn} column */
+  /** @param {import("../../drawing/layouts/why/why.js").WhyColumn} column */
   #describe({ step, text }) {
     const { app, run } = this;
     const sampled = this.analysis.hasChart ? run : undefined;
     const share = sampled?.curve.find((one) => one.step === step);
     const distance = sampled?.distances.find((one) => one.step === step);
     return [
-      app.t("why.step", { step, text: say(app, text) }),
+      app.t("why.step", { step, text: analysisText(app, text) }),
       share && app.t("why.share", share),
       distance && app.t(distance.isExact ? "why.distance" : "why.distanceBound", { count: distance.steps }),
     ]
@@ -313,7 +313,7 @@ export class WhyView {
       ({ run, branch, length }) =>
         run === this.runIndex && branch === frame.cursor.branch && frame.cursor.index <= length,
     );
-    const words = !headlines.covered && escape && say(app, escape.summary);
+    const words = !headlines.covered && escape && analysisText(app, escape.summary);
     if (words ? isOwn && headline.words === words : !isOwn) return;
     headlines.own = words ? { words, mood: "ok" } : null;
     app.run.setHeadline(headlines.own ?? headlines.covered);
@@ -348,7 +348,7 @@ export class WhyView {
       this.#isDrawing = true;
       const width = Math.max(WIDTH_MIN, this.#frame.clientWidth);
       const target = { run: this.runIndex, width: axisLength(width), chart: analysis.hasChart };
-      const diagram = await analysis.translated("diagram", target, (text) => say(app, text));
+      const diagram = await analysis.translated("diagram", target, (text) => analysisText(app, text));
       if (this.isEnded) return;
       this.diagram = target.run === this.runIndex ? diagram : null;
       this.#render();

@@ -1,5 +1,6 @@
 // The words of the analysis: the view's catalogue, and a table for the core's sentences that is not in the first load.
 
+import { inEnglish } from "../../core/phrase.js";
 import { addWords } from "../../i18n/i18n.js";
 import { textOf } from "../../lib/files.js";
 import english from "../../locale/en.why.js";
@@ -18,11 +19,11 @@ addWords(english, async () => {
   return import("../../locale/zh.why.js");
 });
 
-/** Translates a sentence of the analysis. @param {import("../../run/app.js").App} app @param {string} text */
-export function say(app, text) {
+/** Translates a sentence of the analysis. @param {import("../../run/app.js").App} app @param {import("../../core/phrase.js").Phrase} phrase */
+export function analysisText(app, phrase) {
   const { translator } = app.run.playground;
-  if (!translator || !table) return app.withNames(text);
+  if (!translator || !table) return app.withNames(inEnglish(phrase));
   const own = translators.get(translator) ?? translator.with(table);
   translators.set(translator, own);
-  return app.withNames(own.phrase(text));
+  return app.withNames(own.translated(phrase, () => false));
 }

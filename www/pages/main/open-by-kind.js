@@ -87,7 +87,7 @@ async function openScenario(app, name, text) {
     return isOpen;
   } catch (error) {
     if (!isCoreError(error) || !error.line) throw error;
-    const message = app.t("history.badScenario", { name, line: error.line, why: app.say(error.message) });
+    const message = app.t("history.badScenario", { name, line: error.line, why: whyOf(app, error) });
     app.toast(message, "bad", manualOffer(app, "scenarios"));
     return false;
   }

@@ -4,7 +4,8 @@ import { CLIENT_BASE } from "../../core/types.js";
 
 /**
  * @import { Picture, Tile, Trace } from "../../../src/page/picture.js"
- * @import { Frame, NodeState } from "../../core/types.js"
+ * @import { Frame as CoreFrame, NodeState } from "../../core/types.js"
+ * @typedef {Omit<CoreFrame, "nodes"> & {nodes: (NodeState & {activity: string})[]}} Frame
  */
 
 /** A larger cluster has no tiles, and is drawn as dots. */
@@ -49,11 +50,11 @@ const waitingTrace = (from, to) => ({
   entry: null,
 });
 
-/** @type {(state: NodeState, node: number) => Tile} */
-const tileOf = ({ status, card, view: { role, shape, period } }, node) => ({
+/** @type {(state: Frame["nodes"][number], node: number) => Tile} */
+const tileOf = ({ status, activity, view: { role, shape, period } }, node) => ({
   id: String(node),
   node,
-  status: [card.activity, role].filter(Boolean),
+  status: [activity, role].filter(Boolean),
   chip: period > 0 ? { kind: "period", period } : { kind: "none" },
   isLeader: shape === "double" && status !== "down",
   isCandidate: shape === "dashed" && status !== "down",

@@ -14,7 +14,7 @@ import { resultOf, sentenceOf } from "./sentences.js";
  * @typedef {import("./recording.js").Body} Body
  * @typedef {import("./recording.js").State} State
  * @typedef {import("./recording.js").Event} Event
- * @typedef {import("../../core/types.js").Frame} Frame
+ * @typedef {import("./figure.js").Frame} Frame
  */
 
 /** Milliseconds of a recording that pass in one of whoever watches. */

@@ -1,11 +1,11 @@
 // The sentences of a recording in the page's language. Their Chinese is found by their keys; a checker's explanation
 // within one comes with the templates of its parts, and is translated as the main page translates the core.
 
-import { learn, lookUp } from "../../i18n/i18n.js";
+import { lookUp } from "../../i18n/i18n.js";
 import { reasonWords } from "../../i18n/reasons.js";
 
 /** @typedef {import("./recording.js").Event} Event */
-/** @typedef {Pick<import("../../run/page.js").Page, "language" | "t" | "say">} Page */
+/** @typedef {Pick<import("../../run/page.js").Page, "language" | "t" | "translated">} Page */
 
 /** The sentence of an event, translated if it has a phrase. @param {Page} page @param {Event} event */
 export function sentenceOf(page, { text = "", phrase }) {
@@ -17,12 +17,24 @@ export function sentenceOf(page, { text = "", phrase }) {
 /** @param {Page} page @param {Record<string, string>} values */
 function explanation(page, { why, wordings }) {
   try {
-    learn({ wordings: new Map(Object.entries(JSON.parse(wordings))) });
-    return reasonWords(page, why);
+    return reasonWords(page, recordedPhrase(why, new Map(Object.entries(JSON.parse(wordings)))));
   } catch {
     // A file may hold anything here; its English is still right.
     return why;
   }
+}
+
+/**
+ * A recording stores a phrase as a table from the English of each part to its template and values.
+ * @param {string} english
+ * @param {Map<string, string[]>} wordings
+ * @returns {import("../../core/phrase.js").Phrase}
+ */
+function recordedPhrase(english, wordings) {
+  const [template, ...values] = wordings.get(english) ?? [];
+  if (template !== undefined) return { english, template, values: values.map((it) => recordedPhrase(it, wordings)) };
+  if (!english.includes(", ")) return { english };
+  return { english, separator: ", ", values: english.split(", ").map((it) => recordedPhrase(it, wordings)) };
 }
 
 /**

@@ -46,7 +46,7 @@ function openChoiceMenu(controls, { node, code, earlier, options, count }, pick,
   const { app, overlays } = controls;
   const title = app.t("design.chooses", { node: app.run.frame.nodes[node].name });
   const rows = [
-    ...options.map((label, outcome) => ({ label: app.say(label), run: () => pick([...earlier, outcome]) })),
+    ...options.map((label, outcome) => ({ label: app.translated(label), run: () => pick([...earlier, outcome]) })),
     {
       label: app.t("design.chance"),
       icon: "help",

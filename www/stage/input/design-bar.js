@@ -83,7 +83,7 @@ export async function addDesignBar(controls) {
     const groups = run.frame.nodes.map(({ name }, node) => {
       const own = possible.filter(([at]) => at === node).map(([, command]) => actionButton(node, command));
       own.unshift(...initial.filter((choice) => choice.node === node).map(initialButton));
-      const role = !run.frame.figure.names[node] && app.say(roles[node]);
+      const role = !run.frame.figure.names[node] && app.translated(roles[node]);
       return own.length > 0 && h("span", { class: "design-node" }, h("b", null, name), role, own);
     });
     actions.ariaLabel = app.t("design.actions");
@@ -119,7 +119,7 @@ export async function addDesignBar(controls) {
         property && [
           h("b", null, app.t("design.fails", { property })),
           " ",
-          text && app.t("design.requires", { text: app.say(text) }),
+          text && app.t("design.requires", { text: app.translated(text) }),
         ],
       ),
       start > 1 && part("prefix", app.t("design.prefix", { last: start })),

@@ -1,7 +1,7 @@
 // The menu of a node: the common actions that are possible now, and the way to the others.
 
 import { fetchMore, isMoreThere } from "../../core/engine.js";
-import { isCoreError } from "../../core/errors.js";
+import { isCoreError, whyOf } from "../../core/errors.js";
 import { h, icon } from "../../lib/dom.js";
 import { takesNode } from "../../run/operations.js";
 import { menuItem, note, openMenu } from "../../ui/popover.js";
@@ -135,7 +135,7 @@ function forgeries(app, node) {
     return rows.length > 0 ? rows : [{ content: note(app.t("node.noLies")) }];
   } catch (error) {
     if (!isCoreError(error)) throw error;
-    return [{ content: note(app.say(error.message)) }];
+    return [{ content: note(whyOf(app, error)) }];
   }
 }
 

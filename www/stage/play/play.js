@@ -1,7 +1,7 @@
 // Shows a scenario's moves, goals and setback on the stage. Embedded runs have them too, so this folder uses no lit-html.
 
 import { callCoreAsync } from "../../core/engine.js";
-import { isCoreError } from "../../core/errors.js";
+import { isCoreError, whyOf } from "../../core/errors.js";
 import { addWords } from "../../i18n/i18n.js";
 import { h } from "../../lib/dom.js";
 import english from "../../locale/en.play.js";
@@ -105,7 +105,7 @@ export function addPlay(controls) {
 }
 
 /** @param {import("../../run/run-page.js").RunPage} app @param {import("../../core/types.js").CoreError} error */
-function mistakeText(app, { line, message }) {
-  const why = app.say(message);
+function mistakeText(app, error) {
+  const [{ line }, why] = [error, whyOf(app, error)];
   return line ? app.t("play.mistake", { line, why }) : why;
 }

@@ -48,12 +48,10 @@ pub fn short_tests(project: &Project, folder: &str) -> Result<Vec<(PathBuf, Stri
     Ok(tests)
 }
 
-/// True if a file of tests/wasm/ uses the whole core, which these two helpers load, and no global state:
-/// neither a simulated page nor the core's cache of sentences.
+/// True if a file of tests/wasm/ uses the whole core, which these two helpers load, and no simulated page.
 pub fn can_share_core(source: &str) -> bool {
     let has_any = |words: &[&str]| words.iter().any(|word| source.contains(word));
-    has_any(&["./drawn.mjs", "/xtask/picture.mjs"])
-        && !has_any(&["./app.mjs", "globalThis", "wordingOf"])
+    has_any(&["./drawn.mjs", "/xtask/picture.mjs"]) && !has_any(&["./app.mjs", "globalThis"])
 }
 
 fn short_title(line: &str) -> Option<&str> {

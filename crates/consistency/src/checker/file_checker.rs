@@ -5,7 +5,7 @@
 
 use std::cell::RefCell;
 
-use stdx::{Phrase, phrase, worded};
+use stdx::{Phrase, phrase};
 
 use super::incremental::{decide, judge};
 use super::model_check;
@@ -70,17 +70,17 @@ impl Strongest {
     }
 
     /// One English sentence that lists the strongest models that hold and the undecided ones.
-    pub fn sentence(&self) -> String {
+    pub fn sentence(&self) -> Phrase {
         let (holding, undecided) = (Phrase::list(&self.holding), Phrase::list(&self.undecided));
-        let sentence = match (self.holding.is_empty(), self.undecided.is_empty()) {
+
+        match (self.holding.is_empty(), self.undecided.is_empty()) {
             (true, true) => phrase!("No model was found to hold."),
             (true, false) => phrase!("No model was found to hold; undecided: {0}.", undecided),
             (false, true) => phrase!("The strongest that hold: {0}.", holding),
             (false, false) => {
                 phrase!("The strongest that hold: {0}; undecided: {1}.", holding, undecided)
             }
-        };
-        sentence.english()
+        }
     }
 }
 
@@ -289,7 +289,7 @@ impl<'a> Checker<'a> {
         let further = if is_garbage { transactions.beside_garbage(level) } else { None };
         if let Some(further) = &further {
             violation.explanation =
-                worded!("{0} Apart from that, {1}", violation.explanation, further.explanation);
+                phrase!("{0} Apart from that, {1}", violation.explanation, further.explanation);
         }
         Ok(Answered { verdict: Verdict::Violated(violation), finding: Some(finding), further })
     }

@@ -150,7 +150,11 @@ pub(super) fn prepare(
                 }
                 ReadCommittedResult::Violated(culprits, why) => {
                     let explanation = format!("{why}.");
-                    Verdict::Violated(Violation { culprits, explanation, ..Violation::default() })
+                    Verdict::Violated(Violation {
+                        culprits,
+                        explanation: explanation.into(),
+                        ..Violation::default()
+                    })
                 }
                 ReadCommittedResult::Unclear(why) => Verdict::NotApplicable(why),
             });

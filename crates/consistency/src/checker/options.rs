@@ -1,7 +1,7 @@
 //! Parses checking options from text, for callers without a command line. The first line names the
 //! object type and may be empty. Each further line is an option, such as `total-amount 100`.
 
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 use crate::formats::{BYTES_MAX, FORMATS, FileError, HistoryFile, Mapping, Reading, Subject};
 use crate::invariants::Bounds;
@@ -20,12 +20,12 @@ pub(crate) struct Options<'a> {
     pub is_for_page: bool,
 }
 
-pub(crate) fn unknown(what: &str, word: &str) -> String {
-    worded!("there is no {0} “{1}”", what, word)
+pub(crate) fn unknown(what: &str, word: &str) -> Phrase {
+    phrase!("there is no {0} “{1}”", what, word)
 }
 
 impl<'a> Options<'a> {
-    pub fn parse(format: Option<&str>, object: Option<&'a str>) -> Result<Self, String> {
+    pub fn parse(format: Option<&str>, object: Option<&'a str>) -> Result<Self, Phrase> {
         let mut options = Options::default();
         if let Some(word) = format {
             let found = FORMATS.iter().find(|(_, name, _)| *name == word);
@@ -38,7 +38,7 @@ impl<'a> Options<'a> {
         }
         for line in lines {
             let (name, value) = line.split_once(' ').unwrap_or((line, ""));
-            let no_number = |_| worded!("{0}: expected a whole number, found “{1}”", name, value);
+            let no_number = |_| phrase!("{0}: expected a whole number, found “{1}”", name, value);
             match (name, value) {
                 ("initial", _) => options.reading.initial = Some(value),
                 ("column", _) => options.mapping.add_columns(value)?,

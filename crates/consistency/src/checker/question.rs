@@ -7,6 +7,7 @@ use crate::history::evidence::NO_RESULT;
 use crate::invariants::{Bounds, Invariant};
 use crate::transactions::Isolation;
 use crate::verdict::{Limits, Verdict};
+use stdx::Phrase;
 
 /// A single check that is run instead of the consistency models.
 #[derive(Clone, Copy)]
@@ -42,7 +43,7 @@ impl Question {
 
     /// Runs the check. For a violated isolation level, also returns a sentence that names the strongest
     /// levels that hold.
-    pub fn answer(self, file: &HistoryFile, limits: Limits) -> (Answered, Option<String>) {
+    pub fn answer(self, file: &HistoryFile, limits: Limits) -> (Answered, Option<Phrase>) {
         let verdict = match self {
             Question::Rule(invariant, bounds) => invariant.judge(&file.recorded.history, &bounds),
             Question::Idle => Verdict::NotApplicable(NO_RESULT),

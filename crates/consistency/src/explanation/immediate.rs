@@ -31,7 +31,7 @@ pub(crate) fn stale(
         None => sentences::sentence(history, model, &culprits, violation.longest.viewer),
     };
     let at = record(reader).returned.unwrap_or_default();
-    Violation { at, explanation: explanation.english(), culprits, ..violation }
+    Violation { at, explanation, culprits, ..violation }
 }
 
 /// Builds the violation for two conflicting operations on a set or list.
@@ -41,7 +41,6 @@ pub(crate) fn grow_only_violation(
     conflict: &Conflict,
 ) -> Violation {
     let (mut culprits, explanation) = describe(conflict, history, compiled);
-    let explanation = explanation.english();
     compact_sort::by_number(&mut culprits, |index| history.records[*index as usize].call);
     let ends = culprits.iter().filter_map(|index| history.records[*index as usize].returned);
     let at = ends.max().unwrap_or_default();
@@ -53,8 +52,7 @@ pub(crate) fn siblings(history: &History, compiled: &Compiled) -> Option<Verdict
     let is_several = |step: &KeyEffect| matches!(step.effect, Effect::ReadSiblings(_));
     let is_one = |op: &&Op| op.steps.iter().any(is_several);
     let reader = compiled.ops.iter().find(is_one)?;
-    let explanation =
-        sentences::siblings(history, &history.records[reader.record as usize]).english();
+    let explanation = sentences::siblings(history, &history.records[reader.record as usize]);
     let culprits = vec![reader.record];
     Some(Verdict::Violated(Violation {
         culprits,
@@ -68,7 +66,7 @@ pub(crate) fn siblings(history: &History, compiled: &Compiled) -> Option<Verdict
 pub(crate) fn check_eventual(history: &History, compiled: &Compiled) -> Verdict {
     match eventual::check(compiled) {
         Verdict::Violated(mut violation) => {
-            violation.explanation = sentences::convergence(history, &violation.culprits).english();
+            violation.explanation = sentences::convergence(history, &violation.culprits);
             Verdict::Violated(violation)
         }
         verdict => verdict,
@@ -103,8 +101,7 @@ pub(crate) fn check_strong_eventual(
             let ends =
                 culprits.iter().filter_map(|index| history.records[*index as usize].returned);
             let at = ends.max().unwrap_or_default();
-            let explanation =
-                sentences::sentence(history, Model::StrongEventual, &culprits, None).english();
+            let explanation = sentences::sentence(history, Model::StrongEventual, &culprits, None);
             Verdict::Violated(Violation { culprits, at, explanation, ..Violation::default() })
         }
         Arbitration::GaveUp(why) => Verdict::GaveUp(why),

@@ -316,8 +316,8 @@ impl<O: Oracle> Minimiser<O> {
         let last = (0..).zip(&part.records).filter(|(_, record)| record.returned.is_some());
         let last = last.max_by_key(|(_, record)| record.returned).map(|(index, _)| index);
         violation.explanation = match last.filter(|_| all.len() > BLAMED_MAX) {
-            Some(last) => sentences::many_culprits(&part, last).english(),
-            None => sentences::sentence(&part, self.model, &all, viewer).english(),
+            Some(last) => sentences::many_culprits(&part, last),
+            None => sentences::sentence(&part, self.model, &all, viewer),
         };
         violation.culprits = culprits;
         violation

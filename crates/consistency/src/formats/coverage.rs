@@ -1,7 +1,7 @@
 //! Tracks the information that a file lacks and the input that was ignored, so that a verdict can
 //! mention both.
 
-use stdx::{phrase, worded};
+use stdx::{Phrase, phrase};
 use tables::{LISTED_MAX, listed};
 
 use super::error::FileError;
@@ -46,7 +46,7 @@ impl Coverage {
         }
         Err(FileError {
             line,
-            message: worded!("a history has at most {0} operations", self.operations_max),
+            message: phrase!("a history has at most {0} operations", self.operations_max),
         })
     }
 
@@ -57,7 +57,7 @@ impl Coverage {
     }
 
     /// A sentence for each kind of input that was not checked, with the reason.
-    pub fn omissions(&self, recorded: &Recorded) -> Vec<String> {
+    pub fn omissions(&self, recorded: &Recorded) -> Vec<Phrase> {
         let lacks_result =
             |step: &Step| matches!(step, Step::Read(_, None) | Step::ReadList(_, None));
         let returned = recorded.history.records.iter().filter(|record| record.returned.is_some());
@@ -70,39 +70,39 @@ impl Coverage {
         let (fields, unwanted) = (&self.fields, &self.unwanted);
         let sentences = [
             (unknown > 0)
-                .then(|| worded!("The result of {0|operation|operations} is unknown.", unknown)),
-            (unread > 0).then(|| worded!("Ignored {0|write|writes} after the last read.", unread)),
+                .then(|| phrase!("The result of {0|operation|operations} is unknown.", unknown)),
+            (unread > 0).then(|| phrase!("Ignored {0|write|writes} after the last read.", unread)),
             (lines > 0).then(|| {
-                worded!("Ignored {0|line|lines} without an operation: {1}.", lines, numbers())
+                phrase!("Ignored {0|line|lines} without an operation: {1}.", lines, numbers())
             }),
             (!fields.is_empty())
-                .then(|| worded!("Ignored fields that no check uses: {0}.", names(fields))),
+                .then(|| phrase!("Ignored fields that no check uses: {0}.", names(fields))),
             (!unwanted.is_empty())
-                .then(|| worded!("Ignored fields on request: {0}.", names(unwanted))),
+                .then(|| phrase!("Ignored fields on request: {0}.", names(unwanted))),
             (self.requests > 0).then(|| {
-                worded!("Ignored {0|request|requests} that no model covers.", self.requests)
+                phrase!("Ignored {0|request|requests} that no model covers.", self.requests)
             }),
             (self.events > 0)
-                .then(|| worded!("Ignored {0|event|events} of no client.", self.events)),
+                .then(|| phrase!("Ignored {0|event|events} of no client.", self.events)),
         ];
         sentences.into_iter().flatten().collect()
     }
 
     /// Sentences on the order that the file tells, or does not tell.
-    pub fn notes(&self) -> Vec<String> {
+    pub fn notes(&self) -> Vec<Phrase> {
         let notes = [
             (self.inversions > 0).then(|| match self.is_numbered {
-                true => worded!(
+                true => phrase!(
                     "Both the order of the file and its times count; events out of time order: {0}.",
                     self.inversions
                 ),
-                false => worded!(
+                false => phrase!(
                     "The times count, not the order of the file; events out of time order: {0}.",
                     self.inversions
                 ),
             }),
-            self.lacks_time.then(|| phrase!("The file does not tell the real-time order.").english()),
-            self.lacks_sessions.then(|| phrase!("Each transaction counts as a client of its own.").english()),
+            self.lacks_time.then(|| phrase!("The file does not tell the real-time order.")),
+            self.lacks_sessions.then(|| phrase!("Each transaction counts as a client of its own.")),
         ];
         notes.into_iter().flatten().collect()
     }

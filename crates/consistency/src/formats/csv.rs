@@ -2,7 +2,7 @@
 
 use tables::{Cell, DELIMITERS, LINES_ABOVE_MAX, Mapping, Row, Table, title};
 
-use stdx::worded;
+use stdx::phrase;
 
 use super::error::FileError;
 use super::fields::{EVENTS, Fields, LAYOUTS, Layout, OPERATIONS, Use};
@@ -156,7 +156,7 @@ impl<'a> Columns<'a> {
             if let Some((cell, _)) =
                 cells.iter().zip(&exact).find(|it| *it.1 && is_rounded(&it.0.text))
             {
-                let message = worded!(
+                let message = phrase!(
                     "a spreadsheet has rounded the number “{0}”; format its column as text",
                     cell.text
                 );
@@ -172,7 +172,7 @@ impl<'a> Columns<'a> {
         if missing.is_empty() {
             return Ok(());
         }
-        let expected = worded!("a column for each of `{0}`", missing.join(" "));
+        let expected = phrase!("a column for each of `{0}`", missing.join(" "));
         let advice = format!("--column {}=NAME", missing.join("=NAME,"));
         let names = self.table.names.join(",");
         Err(FileError::instead(self.table.header_line, &expected, &names).advising(&advice))

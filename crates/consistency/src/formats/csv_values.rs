@@ -6,7 +6,7 @@
 use std::borrow::Cow;
 use std::cell::OnceCell;
 
-use stdx::{compact_sort, worded};
+use stdx::{compact_sort, phrase};
 use tables::cell::{self, Item};
 use tables::{Cell, Clock, Row, timestamp};
 
@@ -139,7 +139,7 @@ impl<'a> TableValues<'a> {
                 nulls.push(cell);
             } else if let Some(line) = result.filter(|_| !is_written) {
                 let message =
-                    worded!("nobody wrote “{0}”, and it may stand for no value", cell.text);
+                    phrase!("nobody wrote “{0}”, and it may stand for no value", cell.text);
                 return Err(FileError { line, message }.advising_nil(&cell.text));
             }
         }

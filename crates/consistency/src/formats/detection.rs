@@ -108,7 +108,7 @@ fn guess(text: &str) -> Result<Format, FileError> {
     const START_BYTES: usize = 1 << 10;
     let mut lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
     let Some((number, first)) = lines.clone().next() else {
-        return Err(FileError { line: 1, message: error::EMPTY.to_owned() });
+        return Err(FileError { line: 1, message: error::EMPTY.into() });
     };
     let mut logged =
         lines.by_ref().take(LINES_MAX).filter(|(_, line)| line.contains(jepsen_log::LOGGER));

@@ -8,7 +8,7 @@
 
 use std::borrow::Cow;
 
-use stdx::worded;
+use stdx::phrase;
 
 use super::error::FileError;
 
@@ -86,7 +86,7 @@ impl Value<'_> {
         match names.windows(2).find(|both| both[0] == both[1]) {
             Some(both) => Err(FileError {
                 line,
-                message: worded!("expected each field once, found `{0}` twice", both[0]),
+                message: phrase!("expected each field once, found `{0}` twice", both[0]),
             }),
             None => Ok(()),
         }

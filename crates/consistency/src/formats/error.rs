@@ -1,9 +1,7 @@
 //! Parse errors in history files.
 
-use std::fmt;
-
 use stdx::conclusion::{Conclusion, NOTHING_CHECKED};
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 use tables::IGNORE;
 
 pub(super) const EMPTY: &str = "the file is empty";
@@ -12,8 +10,8 @@ pub(super) const NO_OPERATIONS: &str =
 
 /// The most characters of the input that a message quotes.
 const FOUND_MAX: usize = 60;
-/// Separates a message from the command-line options that it advises.
-const ADVICE: &str = "; add --";
+/// The template of a message with the command-line options that it advises.
+const ADVISED: &str = "{0}; add {1}";
 
 /// An error in a file, with its line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,23 +19,22 @@ pub struct FileError {
     /// The line number of the error, starting at 1.
     pub line: u32,
     /// The error message, without the line number.
-    pub message: String,
+    pub message: Phrase,
 }
 
 impl FileError {
     /// An inconclusive result if the only problem is that the file has no operations; `None` for other
     /// errors.
     pub fn conclusion(&self) -> Option<Conclusion> {
-        let is_empty = [EMPTY, NO_OPERATIONS].contains(&&*self.message);
+        let is_empty = [EMPTY, NO_OPERATIONS].contains(&self.message.as_str());
         is_empty
             .then(|| Conclusion::inconclusive(NOTHING_CHECKED, "The history has no operations."))
     }
 
     /// The error's column in the text of its line, starting at 1; `None` if it cannot be located.
-    // Adding a column field would break the public struct, so the column is recovered from the text
-    // that the message quotes.
+    // The readers of most formats keep no offsets, so this looks for the text that the message quotes.
     pub fn column(&self, line: &str) -> Option<u32> {
-        let message = self.without_advice();
+        let message = self.without_advice().as_str();
         let quoted = || {
             let found = message.split_once('“')?.1.rsplit_once('”')?.0.trim_end_matches('…');
             let line = line.replace('\t', " ");
@@ -58,17 +55,20 @@ impl FileError {
 
     /// Adds options of the command line that would help, such as `--column call=NAME`.
     pub(super) fn advising(mut self, options: &str) -> Self {
-        self.message.extend([ADVICE, options.trim_start_matches('-')]);
+        self.message = Phrase::sentence(ADVISED, &[&self.message, &options]);
         self
     }
 
-    pub(super) fn without_advice(&self) -> &str {
-        self.message.rsplit_once(ADVICE).map_or(&self.message, |(message, _)| message)
+    pub(super) fn without_advice(&self) -> &Phrase {
+        match self.message.template() {
+            Some(ADVISED) => &self.message.values()[0],
+            _ => &self.message,
+        }
     }
 
     /// The error without options that do not apply.
     pub(crate) fn unadvised(self) -> Self {
-        FileError { line: self.line, message: self.without_advice().to_owned() }
+        FileError { line: self.line, message: self.without_advice().into() }
     }
 
     /// The error for a word that is none of the `expected` keywords.
@@ -80,7 +80,7 @@ impl FileError {
 
     /// The error for an unknown field that seems to hold what belongs in `proper`.
     pub(super) fn misplaced(line: u32, proper: &str, name: &str) -> Self {
-        let message = worded!("expected the result in `{0}`, found `{1}`", proper, name);
+        let message = phrase!("expected the result in `{0}`, found `{1}`", proper, name);
         FileError { line, message }.mapping(&[proper], name)
     }
 
@@ -101,16 +101,16 @@ impl FileError {
 
     /// The error for a mapping of a column that the file lacks.
     pub(super) fn no_column(line: u32, name: &str) -> Self {
-        FileError { line, message: worded!("the file has no column or field `{0}`", name) }
+        FileError { line, message: phrase!("the file has no column or field `{0}`", name) }
     }
 
     /// The error "expected …, found …", where `found` is a description such as "a list".
-    pub(super) fn expected(line: u32, expected: &str, found: &str) -> Self {
-        FileError { line, message: worded!("expected {0}, found {1}", expected, found) }
+    pub(super) fn expected(line: u32, expected: impl Say, found: &str) -> Self {
+        FileError { line, message: phrase!("expected {0}, found {1}", expected, found) }
     }
 
     /// The error "expected …, found …", where `found` is input text, which is quoted and truncated.
-    pub(super) fn instead(line: u32, expected: &str, found: &str) -> Self {
+    pub(super) fn instead(line: u32, expected: impl Say, found: &str) -> Self {
         let mut quoted = String::from("“");
         quoted.extend(found.chars().take(FOUND_MAX).map(|c| if c.is_control() { ' ' } else { c }));
         quoted += if found.chars().nth(FOUND_MAX).is_some() { "…”" } else { "”" };
@@ -118,11 +118,13 @@ impl FileError {
     }
 }
 
-impl fmt::Display for FileError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&worded!("line {0}: {1}", self.line, self.message))
+impl Say for FileError {
+    fn said(&self) -> Phrase {
+        phrase!("line {0}: {1}", self.line, self.message)
     }
 }
+
+stdx::printed_as_said!(FileError);
 
 fn quoted_for_shell(argument: &str) -> String {
     let is_plain = argument.chars().all(|c| c.is_alphanumeric() || "=_-./".contains(c));

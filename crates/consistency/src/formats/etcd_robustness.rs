@@ -8,7 +8,7 @@
 
 use std::collections::BTreeMap;
 
-use stdx::{compact_sort, worded};
+use stdx::{compact_sort, phrase};
 
 use super::coverage::Coverage;
 use super::edn_json::{Notation, Reader, Value};
@@ -114,7 +114,7 @@ impl<'a> Entry<'a> {
         match self.map.field(name) {
             Some(map) => Ok(Entry { line: self.line, map }),
             None => {
-                let expected = worded!("the field {0}", name);
+                let expected = phrase!("the field {0}", name);
                 Err(FileError::expected(self.line, &expected, "an object without it"))
             }
         }
@@ -126,7 +126,7 @@ impl<'a> Entry<'a> {
             None | Some(Value::Nil) => Ok(0),
             Some(Value::Integer(number)) if *number >= 0 => Ok(number.unsigned_abs()),
             Some(other) => {
-                let expected = worded!("a whole number from 0 on as {0}", name);
+                let expected = phrase!("a whole number from 0 on as {0}", name);
                 Err(FileError::expected(self.line, &expected, other.kind()))
             }
         }
@@ -138,7 +138,7 @@ impl<'a> Entry<'a> {
             None | Some(Value::Nil) => Ok(Text::default()),
             Some(Value::Text(text)) => Ok(Text::from(&**text)),
             Some(other) => {
-                Err(FileError::expected(self.line, &worded!("a text as {0}", name), other.kind()))
+                Err(FileError::expected(self.line, &phrase!("a text as {0}", name), other.kind()))
             }
         }
     }
@@ -151,7 +151,7 @@ impl<'a> Entry<'a> {
             Some(other) => {
                 return Err(FileError::expected(
                     self.line,
-                    &worded!("a list as {0}", name),
+                    &phrase!("a list as {0}", name),
                     other.kind(),
                 ));
             }
@@ -166,7 +166,7 @@ impl<'a> Entry<'a> {
             Some(Value::Boolean(flag)) => Ok(*flag),
             Some(other) => Err(FileError::expected(
                 self.line,
-                &worded!("true or false as {0}", name),
+                &phrase!("true or false as {0}", name),
                 other.kind(),
             )),
         }

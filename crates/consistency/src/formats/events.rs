@@ -10,7 +10,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use stdx::{compact_sort, worded};
+use stdx::{compact_sort, phrase};
 use tables::Timestamp;
 
 use super::coverage::Coverage;
@@ -165,7 +165,7 @@ impl<'a, 'c> Pairing<'a, 'c> {
             return self.pair(event, time);
         }
         if event.kind == Kind::Invoke {
-            let message = worded!("process {0} returns without a call", first.process);
+            let message = phrase!("process {0} returns without a call", first.process);
             return Err(FileError { line: first.line, message });
         }
         self.pair(Event { kind: Kind::Invoke, ..event.clone() }, None)?;
@@ -217,26 +217,26 @@ impl<'a, 'c> Pairing<'a, 'c> {
             }
             (Kind::Invoke, Some(ProcessState::Operation(open, _))) => {
                 let line = self.pairs[*open].call.line;
-                unexpected(worded!(
+                unexpected(phrase!(
                     "process {0} calls while its call of line {1} is open",
                     process,
                     line
                 ))
             }
-            (_, Some(ProcessState::Crashed(line, _))) => unexpected(worded!(
+            (_, Some(ProcessState::Crashed(line, _))) => unexpected(phrase!(
                 "process {0} returns, though `:info` on line {1} left its call open for ever",
                 process,
                 line
             )),
             (_, None | Some(ProcessState::Idle(..))) => {
-                unexpected(worded!("process {0} returns without a call", process))
+                unexpected(phrase!("process {0} returns without a call", process))
             }
             (kind, Some(ProcessState::Operation(open, before))) => {
                 let pair = &mut self.pairs[*open];
                 if pair.call.function != event.function || pair.call.key != event.key {
                     let line = pair.call.line;
                     let (request, response) = (&pair.call.function, &event.function);
-                    return unexpected(worded!(
+                    return unexpected(phrase!(
                         "process {0} returns from `{1}`, but what it called on line {2} is `{3}`, \
                          or it is another key",
                         process,
@@ -256,7 +256,7 @@ impl<'a, 'c> Pairing<'a, 'c> {
                 if let (Some(time), Some((before, line))) = (time, before)
                     && time < *before
                 {
-                    return unexpected(worded!(
+                    return unexpected(phrase!(
                         "this operation ended before the time of line {0}, but is called behind it; \
                          sort the events by their time",
                         line

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::cell::RefCell;
 
-use stdx::worded;
+use stdx::phrase;
 use tables::{Mapping, cell};
 
 use super::coverage::Coverage;
@@ -136,7 +136,7 @@ impl<'a> Fields<'a> {
         let mut all = fields.chain(self.mapping.words().map(|(word, _)| (word, &words[..])));
         match all.find(|(name, known)| !known.contains(name)) {
             Some((name, known)) => {
-                let expected = worded!("one of `{0}` before `=`", known.join(" "));
+                let expected = phrase!("one of `{0}` before `=`", known.join(" "));
                 Err(FileError::instead(1, &expected, name))
             }
             None => Ok(()),

@@ -1,6 +1,6 @@
 //! Runs the parser for a text's format, and applies the reading options.
 
-use stdx::{compact_sort, text_file, worded};
+use stdx::{Phrase, compact_sort, phrase, text_file};
 use tables::Mapping;
 
 use super::coverage::Coverage;
@@ -89,7 +89,7 @@ impl HistoryFile {
         bytes_max: usize,
     ) -> Result<Self, FileError> {
         if text.len() > bytes_max {
-            let message = worded!("a history has at most {0} bytes", bytes_max);
+            let message = phrase!("a history has at most {0} bytes", bytes_max);
             return Err(FileError { line: 1, message });
         }
         let text = &*text_file::plain(text);
@@ -131,7 +131,7 @@ impl HistoryFile {
         fields.account(&mut coverage);
         if recorded.history.records.is_empty() && recorded.failed == 0 {
             let message = error::NO_OPERATIONS.to_owned();
-            return Err(FileError { line: 1, message });
+            return Err(FileError { line: 1, message: message.into() });
         }
         recorded.format = format;
         if let Some(initial) = value_types.initial() {
@@ -166,17 +166,17 @@ impl HistoryFile {
     }
 
     /// The [omissions](HistoryFile::omissions), followed by the [notes](HistoryFile::notes).
-    pub fn remarks(&self) -> Vec<String> {
+    pub fn remarks(&self) -> Vec<Phrase> {
         [self.omissions(), self.notes()].concat()
     }
 
     /// Sentences on the input that was not checked, and why. Every conclusion on the file carries them.
-    pub fn omissions(&self) -> Vec<String> {
+    pub fn omissions(&self) -> Vec<Phrase> {
         self.coverage.omissions(&self.recorded)
     }
 
     /// Sentences on the order of operations that the file tells, or does not tell.
-    pub fn notes(&self) -> Vec<String> {
+    pub fn notes(&self) -> Vec<Phrase> {
         self.coverage.notes()
     }
 }
@@ -235,7 +235,7 @@ fn set_initial_value(recorded: &mut Recorded, value: &str) -> Result<(), FileErr
     history.initial = keys.into_iter().map(|key| (key, value.clone())).collect();
     if recorded.subject.invariant.is_some() || !history.begins_as(recorded.object) {
         let message = "an initial value is for registers and keys alone".to_owned();
-        return Err(FileError { line: 1, message });
+        return Err(FileError { line: 1, message: message.into() });
     }
     Ok(())
 }

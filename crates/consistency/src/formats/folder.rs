@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use stdx::{compact_sort, worded};
+use stdx::{Phrase, compact_sort, phrase};
 use tables::{Clock, Timestamp};
 
 use super::coverage::names;
@@ -88,7 +88,7 @@ pub fn history_in(paths: &[&str]) -> Vec<usize> {
 
 /// Sentences on the `paths` that [`history_in`] leaves out. A path that ends with a slash stands for a
 /// folder that was not listed.
-pub fn omitted_from(paths: &[&str]) -> Vec<String> {
+pub fn omitted_from(paths: &[&str]) -> Vec<Phrase> {
     let (runs, used) = (runs(paths), history_in(paths));
     let Some(chosen) = latest(&runs) else { return Vec::new() };
     let mut others = Vec::new();
@@ -102,14 +102,14 @@ pub fn omitted_from(paths: &[&str]) -> Vec<String> {
     compact_sort::by(&mut others, Ord::cmp);
     let sentences = [
         (runs.len() > 1).then(|| {
-            worded!(
+            phrase!(
                 "Ignored {0|other run|other runs}, since only {1} is checked.",
                 runs.len() - 1,
                 names(&[chosen])
             )
         }),
         (!others.is_empty())
-            .then(|| worded!("Ignored files beside the history: {0}.", names(&others))),
+            .then(|| phrase!("Ignored files beside the history: {0}.", names(&others))),
     ];
     sentences.into_iter().flatten().collect()
 }

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use stdx::worded;
+use stdx::phrase;
 
 use super::edn_json::Value;
 use super::error::FileError;
@@ -109,7 +109,7 @@ fn check_workload(Pair { call, .. }: &Pair<'_>) -> Result<(), FileError> {
         (_, Value::List(steps)) if steps.iter().any(is_of_kafka) => "kafka",
         _ => return Ok(()),
     };
-    let message = worded!(
+    let message = phrase!(
         "“{0}” belongs to the {1} workload, whose histories are not supported; \
          `test -w {1}` checks the running nodes",
         call.function,

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use stdx::{compact_sort, worded};
+use stdx::{Say, compact_sort, phrase};
 use tables::{Clock, Timestamp, cell};
 
 use super::coverage::Coverage;
@@ -141,7 +141,7 @@ struct Line<'a> {
 }
 
 impl Line<'_> {
-    fn unexpected(&self, expected: &str, found: &str) -> FileError {
+    fn unexpected(&self, expected: impl Say, found: &str) -> FileError {
         FileError::expected(self.context.line, expected, found)
     }
 
@@ -154,7 +154,7 @@ impl Line<'_> {
             None | Some(Value::Nil) => Ok(None),
             Some(Value::Integer(number)) if *number >= 0 => Ok(Some(number.unsigned_abs())),
             Some(other) => {
-                let expected = worded!("a whole number from 0 on as {0}", name);
+                let expected = phrase!("a whole number from 0 on as {0}", name);
                 Err(self.unexpected(&expected, other.kind()))
             }
         }
@@ -162,7 +162,7 @@ impl Line<'_> {
 
     fn needed(&self, name: &str) -> Result<&Value<'_>, FileError> {
         self.map.field(name).ok_or_else(|| {
-            let expected = worded!("the field {0}", name);
+            let expected = phrase!("the field {0}", name);
             self.unexpected(&expected, "an object without it")
                 .advising(&format!("--column {name}=NAME"))
         })
@@ -172,7 +172,7 @@ impl Line<'_> {
         match self.needed(name)? {
             Value::Text(text) => Ok(text),
             other => {
-                let expected = worded!("a text as {0}", name);
+                let expected = phrase!("a text as {0}", name);
                 Err(self.unexpected(&expected, other.kind()))
             }
         }
@@ -276,12 +276,12 @@ impl Line<'_> {
         let error = |message| FileError { line, message };
         let refuse = |message| Err(error(message));
         let unreturned = || match outcome {
-            Some("open") => refuse(worded!(
+            Some("open") => refuse(phrase!(
                 "`{0}` contradicts `{1}`",
                 results.first().unwrap_or(&"steps"),
                 "result"
             )),
-            _ => Err(error("an operation with a result needs `return`".to_owned())
+            _ => Err(error("an operation with a result needs `return`".into())
                 .advising("--column return=NAME")),
         };
         for (name, value) in self.map.others(&COMMON).filter(|(name, _)| !arguments.contains(name))
@@ -294,7 +294,7 @@ impl Line<'_> {
                     return unreturned();
                 }
                 if !value.is_blank() && matches!(record.answer, Answer::Unknown | Answer::Aborted) {
-                    return refuse(worded!("`{0}` contradicts `{1}`", name, "result"));
+                    return refuse(phrase!("`{0}` contradicts `{1}`", name, "result"));
                 }
                 // Our writer repeats a read's concurrent values in `found` for parsers that ignore
                 // `items`, so the two fields must agree.
@@ -302,7 +302,7 @@ impl Line<'_> {
                     && !value.is_blank()
                     && value.word() != Some(&self.siblings(items))
                 {
-                    return refuse(worded!("`{0}` contradicts `{1}`", name, "items"));
+                    return refuse(phrase!("`{0}` contradicts `{1}`", name, "items"));
                 }
             } else if is_success && reports_failure(name, value) {
                 return Err(FileError::misplaced(line, "result", name));
@@ -313,7 +313,7 @@ impl Line<'_> {
             } else if !value.is_blank()
                 && self.map.field("found").filter(|_| !results.is_empty()) != Some(value)
             {
-                let error = error(worded!("`{0}` has no field `{1}`", operation, name));
+                let error = error(phrase!("`{0}` has no field `{1}`", operation, name));
                 return Err(error.advising_nil(&value.spelling()));
             }
         }

@@ -63,7 +63,7 @@ impl Preview {
             .then(|| HistoryFile::read_mapped(text, reading, mapping, BYTES_MAX).err());
         let is_needed = error
             .flatten()
-            .is_some_and(|it| !mapping.is_empty() || it.without_advice() != it.message);
+            .is_some_and(|it| !mapping.is_empty() || *it.without_advice() != it.message);
         // A mapping may concern any row.
         let is_whole = is_needed || !mapping.is_empty();
         let text = if is_whole { text } else { &text[..text.floor_char_boundary(HEAD_BYTES)] };

@@ -51,7 +51,7 @@ pub(super) fn check_sessions(found: &Recorded) -> Result<(), FileError> {
                 } else {
                     " is open: after it, it goes on in another session"
                 };
-                return Err(FileError { line: found.lines[index], message });
+                return Err(FileError { line: found.lines[index], message: message.into() });
             }
         }
     }

@@ -3,7 +3,7 @@
 //! The values decide: outcomes are few and repeat, keys repeat, and times seldom do. A name can clear a
 //! field, as `host` does. So a name that is missing here costs the user a question, and never a verdict.
 
-use stdx::worded;
+use stdx::phrase;
 use tables::{Clock, Timestamp, cell, timestamp};
 
 use super::coverage::Coverage;
@@ -171,7 +171,7 @@ impl UnknownFields {
             if clock.lacks_dates()
                 && field.values.iter().filter(|it| is_like_date(&it.0)).count() > 1
             {
-                let message = worded!(
+                let message = phrase!(
                     "the times have no dates, and `{0}` has several; join the two",
                     field.name
                 );
@@ -182,7 +182,7 @@ impl UnknownFields {
                 continue;
             }
             let name = &field.name;
-            let message = worded!(
+            let message = phrase!(
                 "the unknown field `{1}` may hold what the history lacks: `{0}`",
                 lacking.join("`, `"),
                 name

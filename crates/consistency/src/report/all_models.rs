@@ -4,7 +4,7 @@
 //! The input is text, which is easy to pass to a worker. The limits apply to each model separately.
 
 use stdx::conclusion::{Conclusion, IGNORED, INTERRUPTED};
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 use super::anomaly::{AnomalyView, anomaly};
 use super::cycle::CycleView;
@@ -31,8 +31,8 @@ const TEXT_MAX: usize = 160;
 pub struct Judging {
     file: HistoryFile,
     /// The sentences that each pass carries.
-    remarks: Vec<String>,
-    omissions: Vec<String>,
+    remarks: Vec<Phrase>,
+    omissions: Vec<Phrase>,
     limits: Limits,
     models: Vec<Model>,
     /// True if the caller named no models, so that all are checked.
@@ -66,7 +66,7 @@ impl Judging {
         object: Option<&str>,
         wanted: &str,
         limits: Limits,
-    ) -> Result<Self, (Option<u32>, String)> {
+    ) -> Result<Self, (Option<u32>, Phrase)> {
         let options = Options::parse(format, object).map_err(|error| (None, error))?;
         let mut models = Vec::new();
         for word in wanted.split_whitespace() {
@@ -79,13 +79,15 @@ impl Judging {
         if has_all {
             models.extend(MODELS.iter().map(|info| info.model));
         }
-        let file = options.read(text).map_err(|error| (Some(error.line), error.to_string()))?;
+        let file = options.read(text).map_err(|error| (Some(error.line), error.said()))?;
         let is_run = object.is_none() && file.recorded.format == Format::Jsonl;
         let question = Question::of(&file, &options);
         let remarks = match options.is_for_page {
             _ if is_run => Vec::new(),
             true => file.notes(),
-            false => Vec::from_iter(Some(file.remarks().join(" ")).filter(|all| !all.is_empty())),
+            false => Vec::from_iter(
+                Some(Phrase::join(file.remarks(), " ")).filter(|all| !all.is_empty()),
+            ),
         };
         // Even with nothing to check, report each model separately if the caller named the models or
         // the run is still in progress.
@@ -228,13 +230,13 @@ impl Judging {
 
     /// Prepares a verdict for display. Appends the remarks on unchecked input to a pass, and `last` to
     /// any verdict.
-    fn view_with_remarks(&self, verdict: &Verdict, last: Option<&String>) -> VerdictView {
+    fn view_with_remarks(&self, verdict: &Verdict, last: Option<&Phrase>) -> VerdictView {
         let mut view = self.view(verdict);
         let remarks = self.remarks.iter().filter(|_| verdict.holds() == Some(true));
         for sentence in remarks.chain(last) {
             view.why = match view.why.is_empty() {
                 true => sentence.clone(),
-                false => worded!("{0} ({1})", view.why, sentence),
+                false => phrase!("{0} ({1})", view.why, sentence),
             };
         }
         view
@@ -268,7 +270,7 @@ impl Judging {
 
     /// The dependency cycle that violates a model or level; empty if there is none.
     pub fn cycle(&self, word: &str) -> CycleView {
-        let line = |line| worded!("line {0}", line);
+        let line = |line| phrase!("line {0}", line);
         self.anomaly(word).map(|it| it.cycle(&self.file.recorded, &line)).unwrap_or_default()
     }
 
@@ -365,7 +367,7 @@ impl Judging {
 }
 
 fn unknown_because(state: &'static str, why: &str) -> VerdictView {
-    VerdictView { state, why: why.to_owned(), ..VerdictView::default() }
+    VerdictView { state, why: why.into(), ..VerdictView::default() }
 }
 
 #[cfg(test)]
@@ -400,7 +402,7 @@ mod tests {
             let [(_, broken), (_, holds)] = &found[..] else { panic!("{found:?}") };
             assert_eq!((broken.state, broken.at), ("violated", Some(2)));
             assert_eq!(broken.culprits.last().map(|described| described.line), Some(4));
-            assert!(broken.why.starts_with("client B read x=1 after"), "{}", broken.why);
+            assert!(broken.why.as_str().starts_with("client B read x=1 after"), "{}", broken.why);
             assert_eq!(holds.state, "holds");
             assert_eq!(holds.orders[0].places, [0, 2, 1]);
         }
@@ -423,7 +425,7 @@ mod tests {
         let twice = STALE.replace("\"value\":\"2\"", "\"value\":\"1\"");
         let found = judged(&twice, "linearizable", limits, 100);
         assert_eq!(found[0].1.state, "gave-up");
-        assert!(found[0].1.why.contains("steps"));
+        assert!(found[0].1.why.as_str().contains("steps"));
     }
 
     #[test]
@@ -447,8 +449,8 @@ mod tests {
         let text = STALE.replace("\"call\":4", "\"call\":\"soon\"");
         let error = Judging::open(&text, None, None, "", Limits::default()).err().unwrap();
         assert_eq!(error.0, Some(4));
-        assert!(error.1.starts_with("line 4: "), "{}", error.1);
+        assert!(error.1.as_str().starts_with("line 4: "), "{}", error.1);
         let error = Judging::open(STALE, None, None, "strong", Limits::default()).err().unwrap();
-        assert_eq!(error, (None, "there is no guarantee “strong”".to_owned()));
+        assert_eq!(error, (None, "there is no guarantee “strong”".into()));
     }
 }

@@ -1,9 +1,10 @@
 //! A serialisable description of a transaction anomaly and its dependency cycle.
 
 use serde::Serialize;
+use stdx::Phrase;
 
 use crate::formats::{Recorded, client_name};
-use crate::history::{label, short};
+use crate::history::{Text, label, short};
 use crate::transactions::{Dependency, Finding};
 
 /// The maximum number of a cycle's dependencies that are listed; the rest are only counted.
@@ -16,7 +17,8 @@ const TEXT_MAX: usize = 300;
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct AnomalyView {
     /// The anomaly's name, such as `G-single`.
-    pub name: String,
+    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    pub name: Phrase,
     /// A more specific name for the anomaly, such as `write skew`, if it has one.
     pub also: Option<&'static str>,
     /// The names of the isolation levels that the anomaly violates.
@@ -41,9 +43,12 @@ pub struct DependencyView {
     /// The line of the file on which the transaction is called.
     pub line: u32,
     /// The reason why this transaction must precede the next one in the cycle.
-    pub why: String,
+    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    pub why: Phrase,
     /// The kind of the dependency that leads to the next transaction, such as `anti-dependency`.
     pub kind: &'static str,
+    #[serde(skip)]
+    pub(super) key: Option<Text>,
 }
 
 /// Prepares an anomaly for display, with the client names and line numbers of its file.
@@ -57,6 +62,7 @@ pub fn anomaly(recorded: &Recorded, finding: &Finding) -> AnomalyView {
             line: recorded.lines.get(dependency.from as usize).copied().unwrap_or_default(),
             why: dependency.why.clone(),
             kind: dependency.kind.name(),
+            key: dependency.key.clone(),
         }
     };
     let more = finding.circle.len().saturating_sub(DEPENDENCIES_MAX);

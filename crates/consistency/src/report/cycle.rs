@@ -8,7 +8,7 @@
 use std::fmt::Write;
 
 use serde::Serialize;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 use super::anomaly::{AnomalyView, DependencyView};
 use super::markup::escaped;
@@ -16,7 +16,6 @@ use crate::formats::Recorded;
 use crate::history::label::{list, value_text};
 use crate::history::{Answer, Command, Record, Step, Text, short};
 use crate::transactions::Kind;
-use crate::transactions::finding::names_key;
 
 /// The maximum number of transaction cards in a drawn cycle, chosen to fit a phone's screen.
 const CARDS_MAX: usize = 10;
@@ -38,7 +37,8 @@ pub struct CycleView {
     pub markup: String,
     /// The translatable strings in the markup. Each is the content of an element with the attribute
     /// `data-say`.
-    pub texts: Vec<String>,
+    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
+    pub texts: Vec<Phrase>,
 }
 
 /// An operation of a transaction on one key.
@@ -106,15 +106,11 @@ struct Drawing<'a> {
 
 impl AnomalyView {
     /// Renders the anomaly's dependency cycle as HTML. `line` formats a line number of the file as a label.
-    pub fn cycle(&self, recorded: &Recorded, line: &dyn Fn(u32) -> String) -> CycleView {
+    pub fn cycle(&self, recorded: &Recorded, line: &dyn Fn(u32) -> Phrase) -> CycleView {
         if self.circle.len() < 2 {
             return CycleView::default();
         }
-        let key_of = |one: &DependencyView| {
-            let all = accesses(&recorded.history.records[one.place as usize]);
-            all.iter().find(|access| names_key(&one.why, access.key)).map(|it| Text::from(it.key))
-        };
-        let keys = self.circle.iter().map(key_of).collect();
+        let keys = self.circle.iter().map(|one| one.key.clone()).collect();
         let mut drawing = Drawing { view: CycleView::default(), recorded, keys };
         let last = self.circle.len() - 1;
         let mut cards: Vec<Option<usize>> = (0..=last).map(Some).collect();
@@ -167,9 +163,9 @@ impl Drawing<'_> {
 
     /// Writes an HTML element with translatable text. `tag` is the element's name, optionally followed
     /// by attributes.
-    fn say(&mut self, tag: &str, text: String) {
+    fn say(&mut self, tag: &str, text: Phrase) {
         let name = tag.split(' ').next().unwrap_or(tag);
-        let _ = write!(self.view.markup, "<{tag} data-say>{}</{name}> ", escaped(&text));
+        let _ = write!(self.view.markup, "<{tag} data-say>{}</{name}> ", escaped(text.as_str()));
         self.view.texts.push(text);
     }
 
@@ -195,15 +191,15 @@ impl Drawing<'_> {
         self.put("<p class=\"name\">");
         self.say("b", anomaly.name.clone());
         if let Some(also) = anomaly.also {
-            self.say("i", also.to_owned());
+            self.say("i", also.into());
         }
-        self.say("span", "Each must come before the next, so no serial order exists.".to_owned());
+        self.say("span", "Each must come before the next, so no serial order exists.".into());
         self.put("</p>");
     }
 
     /// Draws one transaction, with the reads and writes that cause its two dependencies. If neither
     /// dependency has a key, all are shown.
-    fn card(&mut self, anomaly: &AnomalyView, index: usize, line: &dyn Fn(u32) -> String) {
+    fn card(&mut self, anomaly: &AnomalyView, index: usize, line: &dyn Fn(u32) -> Phrase) {
         let one = &anomaly.circle[index];
         let before = (index + self.keys.len() - 1) % self.keys.len();
         let (coming, going) = (self.keys[before].as_deref(), self.keys[index].as_deref());
@@ -226,28 +222,28 @@ impl Drawing<'_> {
         let (place, text) = (one.place, escaped(&one.text));
         self.put(&format!("<div class=\"card\" data-place=\"{place}\" title=\"{text}\"><p>"));
         self.say("b", line(one.line));
-        self.say("span", worded!("client {0}", one.client));
+        self.say("span", phrase!("client {0}", one.client));
         self.put("</p>");
         let more = rows.len().saturating_sub(ROWS_MAX);
         for (colour, key, text) in rows.into_iter().take(ROWS_MAX) {
             self.put(&format!("<p class=\"access {colour}\">"));
             if !key.is_empty() {
-                self.say("span", worded!("key {0}", key));
+                self.say("span", phrase!("key {0}", key));
             }
             self.put(&format!("<b>{}</b></p>", escaped(&text)));
         }
         if more > 0 {
-            self.say("span", worded!("… {0} more", more));
+            self.say("span", phrase!("… {0} more", more));
         }
         self.put("</div>");
     }
 
     /// Draws the collapsed middle of a long cycle as one card, with only line numbers and kinds of
     /// dependency.
-    fn fold(&mut self, anomaly: &AnomalyView, line: &dyn Fn(u32) -> String) {
+    fn fold(&mut self, anomaly: &AnomalyView, line: &dyn Fn(u32) -> Phrase) {
         let folded = &anomaly.circle[BEFORE_FOLD..anomaly.circle.len() - 1];
         self.put("<div class=\"card fold\"><p>");
-        self.say("b", worded!("… {0} more", folded.len() + anomaly.more));
+        self.say("b", phrase!("… {0} more", folded.len() + anomaly.more));
         self.put("</p><p>");
         for (at, one) in folded.iter().enumerate() {
             self.put(&format!("<span title=\"{}\">", escaped(&one.text)));
@@ -288,18 +284,18 @@ impl Drawing<'_> {
         let (one, key) = (&anomaly.circle[index], self.keys[index].clone());
         let (kind, (from, to)) = (kind_of(one), self.ends(anomaly, index));
         let label = match (kind, from, to) {
-            (Kind::Write, Some(first), Some(then)) => worded!("{0} follows {1}", then, first),
-            (Kind::Read, Some(value), _) => worded!("the read saw {0}", value),
-            (Kind::Anti, _, Some(value)) => worded!("the read missed {0}", value),
-            (Kind::Session, ..) => "same client, later".to_owned(),
-            (Kind::Time, ..) => "ended before the next began".to_owned(),
+            (Kind::Write, Some(first), Some(then)) => phrase!("{0} follows {1}", then, first),
+            (Kind::Read, Some(value), _) => phrase!("the read saw {0}", value),
+            (Kind::Anti, _, Some(value)) => phrase!("the read missed {0}", value),
+            (Kind::Session, ..) => "same client, later".into(),
+            (Kind::Time, ..) => "ended before the next began".into(),
             _ => one.why.clone(),
         };
         let sign = kind.sign();
         let colour = key.map_or(String::new(), |key| self.colour(&key));
         self.put(&format!(" {sign}\"><span class=\"sign {colour}\">{sign}</span> <p>"));
         self.say("b", label);
-        self.say("span", one.kind.to_owned());
+        self.say("span", one.kind.into());
         self.say("span class=\"why\"", one.why.clone());
         self.put("</p>");
     }

@@ -1,6 +1,7 @@
 //! Parses and checks a history in one call, and returns a serialisable summary.
 
 use serde::Serialize;
+use stdx::{Phrase, Say};
 
 use crate::checker::Checker;
 use crate::checker::options::{Options, unknown};
@@ -24,7 +25,7 @@ pub struct JudgedFile {
     /// Whether the model holds; `None` if the check was inconclusive.
     pub holds: Option<bool>,
     /// The explanation of a violation or of an inconclusive check; empty if the model holds.
-    pub why: String,
+    pub why: Phrase,
     /// The line numbers of the operations that together prove a violation.
     pub culprits: Vec<u32>,
 }
@@ -38,12 +39,12 @@ pub fn judged(
     format: Option<&str>,
     object: Option<&str>,
     guarantee: &str,
-) -> Result<JudgedFile, String> {
+) -> Result<JudgedFile, Phrase> {
     let options = Options::parse(format, object)?;
     let Some(model) = Model::of_id(guarantee) else {
         return Err(unknown("guarantee", guarantee));
     };
-    let file = options.read(text).map_err(|error| error.to_string())?;
+    let file = options.read(text).map_err(|error| error.said())?;
     let recorded = file.recorded();
     let verdict = match Question::of(&file, &options) {
         Some(Question::Level(level)) => Checker::new(&file, Limits::default()).level(level).verdict,
@@ -52,9 +53,9 @@ pub fn judged(
     };
     let holds = verdict.holds();
     let (why, culprits) = match verdict {
-        Verdict::Holds(_) => (String::new(), Vec::new()),
+        Verdict::Holds(_) => (Phrase::default(), Vec::new()),
         Verdict::Violated(violation) => (violation.explanation, violation.culprits),
-        Verdict::GaveUp(why) | Verdict::NotApplicable(why) => (why.to_owned(), Vec::new()),
+        Verdict::GaveUp(why) | Verdict::NotApplicable(why) => (why.into(), Vec::new()),
     };
     let line = |index: &u32| recorded.lines.get(*index as usize).copied();
     let (format, object) = (file.format().0, named(recorded).1);

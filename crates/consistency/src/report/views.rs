@@ -1,6 +1,7 @@
 //! Serialisable descriptions of models, progress and verdicts, for user interfaces.
 
 use serde::Serialize;
+use stdx::Phrase;
 
 use super::anomaly::AnomalyView;
 use crate::model::{Availability, IMPLICATIONS, MODELS, ModelInfo};
@@ -49,7 +50,8 @@ pub struct VerdictView {
     pub state: &'static str,
     /// The explanation of a violation or an inconclusive check. For a pass, remarks on input that was
     /// not checked.
-    pub why: String,
+    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    pub why: Phrase,
     /// The operations that together prove the violation, in call order.
     pub culprits: Vec<Told>,
     /// The number of operations omitted from `culprits` because the list was too long.

@@ -1,6 +1,6 @@
 //! Classifies a dependency cycle or other anomaly, and explains it in words.
 
-use stdx::{Phrase, Say, phrase, worded};
+use stdx::{Phrase, Say, phrase};
 
 use super::anomaly::{Anomaly, NonCycleAnomaly};
 use super::cycles::Hop;
@@ -22,7 +22,7 @@ pub struct Finding {
     pub also: Option<Anomaly>,
     /// The anomaly's name, with the suffix `-process` or `-realtime` if it depends on session order or
     /// real time.
-    pub name: String,
+    pub name: Phrase,
     /// The edges of the dependency cycle, in order; empty if the anomaly is not a cycle.
     pub circle: Vec<Dependency>,
     /// The record indices of the transactions involved, in call order.
@@ -30,7 +30,7 @@ pub struct Finding {
     /// The key that was read or written wrongly; `None` for a cycle.
     pub key: Option<Text>,
     /// A sentence that explains the anomaly.
-    pub explanation: String,
+    pub explanation: Phrase,
     /// The isolation levels that the anomaly violates.
     pub excludes: Vec<Isolation>,
 }
@@ -44,15 +44,10 @@ pub struct Dependency {
     pub to: u32,
     /// The kind of dependency, such as write-read or real time.
     pub kind: Kind,
-    /// The reason for the dependency, in English.
-    pub why: String,
-}
-
-impl Dependency {
-    /// True if the dependency arises from reading or writing this key.
-    pub fn is_about(&self, key: &str) -> bool {
-        names_key(&self.why, key)
-    }
+    /// The key whose read or write causes the dependency; `None` for session order and real time.
+    pub key: Option<Text>,
+    /// The reason for the dependency.
+    pub why: Phrase,
 }
 
 /// Formats a key for a sentence. A numeric key gets the prefix "key", so that it is not mistaken for a
@@ -60,13 +55,6 @@ impl Dependency {
 fn key_words(key: &str) -> Phrase {
     let is_number = key.parse::<i64>().is_ok();
     if is_number { phrase!("key {0}", key) } else { Phrase::Plain(key.to_owned()) }
-}
-
-/// True if a dependency's explanation mentions this key. The text is searched because adding a key
-/// field would break the public [`Dependency`] struct.
-pub(crate) fn names_key(why: &str, key: &str) -> bool {
-    let key = key_words(key).english();
-    [" read ", " wrote "].iter().any(|verb| why.contains(&[verb, &*key, " "].concat()))
 }
 
 /// Classifies a cycle by its kinds of edge, and says whether it relies on session order or real time.
@@ -150,7 +138,9 @@ pub(super) fn to_finding(
             from: record(hop.from),
             to: record(hop.to),
             kind: hop.kind,
-            why: why.english(),
+            key: matches!(hop.kind, Kind::Write | Kind::Read | Kind::Anti)
+                .then(|| observed.keys[hop.key as usize].name.clone()),
+            why,
         }
     };
     let dependencies: Vec<Dependency> = cycle.iter().map(describe).collect();
@@ -166,18 +156,18 @@ pub(super) fn to_finding(
     stdx::compact_sort::numbers(&mut by);
     by.dedup();
     let name = match reach {
-        Reach::Nothing => anomaly.name().to_owned(),
-        Reach::Session => worded!("{0}-process", anomaly.name()),
-        Reach::Time => worded!("{0}-realtime", anomaly.name()),
+        Reach::Nothing => anomaly.name().into(),
+        Reach::Session => phrase!("{0}-process", anomaly.name()),
+        Reach::Time => phrase!("{0}-realtime", anomaly.name()),
     };
     let why = match &dependencies[..] {
         [] => describe_non_cycle(observed, non_cycle, &who),
         dependencies => {
             const DESCRIBED_MAX: usize = 4;
-            let mut why: Vec<&str> =
-                dependencies.iter().take(DESCRIBED_MAX).map(|one| &*one.why).collect();
-            why.extend((dependencies.len() > DESCRIBED_MAX).then_some("and so on"));
-            Phrase::Plain(why.join(", "))
+            let mut why: Vec<Phrase> =
+                dependencies.iter().take(DESCRIBED_MAX).map(|one| one.why.clone()).collect();
+            why.extend((dependencies.len() > DESCRIBED_MAX).then(|| "and so on".into()));
+            Phrase::join(why, ", ")
         }
     };
     let readers =
@@ -199,7 +189,7 @@ pub(super) fn to_finding(
             .get(non_cycle.key as usize)
             .filter(|_| cycle.is_empty())
             .map(|it| it.name.clone()),
-        explanation: phrase!("{0}: {1}.", name, why).english(),
+        explanation: phrase!("{0}: {1}.", name, why),
         name,
         circle: dependencies,
         culprits: by.iter().map(|by| record(*by)).collect(),

@@ -1,7 +1,7 @@
 //! Decides an isolation level when the known dependencies have no forbidden cycle, but the version
 //! order is partly unknown. The algorithms are in `atomic_visibility` and `version_search`.
 
-use stdx::worded;
+use stdx::phrase;
 
 use super::anomaly::NonCycleAnomaly;
 use super::finding::{Finding, to_finding};
@@ -25,7 +25,7 @@ impl Finding {
     /// other order has a cycle too.
     pub(super) fn in_every_order(mut self) -> Self {
         self.explanation =
-            worded!("{0} Every other order of these writes has a cycle too.", self.explanation);
+            phrase!("{0} Every other order of these writes has a cycle too.", self.explanation);
         self
     }
 }

@@ -11,7 +11,7 @@ fn line(text: &str, options: &str) -> String {
             while judging.advance(u64::MAX).verdict.is_none() {}
             judging.conclusion().to_string()
         }
-        Err((_, message)) => message,
+        Err((_, message)) => message.to_string(),
     }
 }
 

@@ -225,7 +225,7 @@ fn skipped_input_is_named_with_its_place() {
         (&edn("0 add 1; 1 read #{1}; 0 add 2"), "set-full", "1 write after the last read"),
     ] {
         let remarks = read(text, Subject::of(subject)).unwrap().remarks();
-        assert_eq!(remarks.join(" "), format!("Ignored {expected}."));
+        assert_eq!(stdx::Phrase::join(remarks, " "), format!("Ignored {expected}."));
     }
     says(&format!("{log}1 OK :read 7\n"), "", "line 7: expected one of :invoke, :ok");
 }
@@ -236,7 +236,7 @@ fn what_is_left_out_is_named_also_on_the_page() {
     let mut judging = Judging::open(&text, None, Some(""), "", Limits::default()).unwrap();
     let verdict = judging.advance(1_000).verdict.unwrap();
     assert_eq!(
-        (verdict.state, &*verdict.why),
+        (verdict.state, verdict.why.as_str()),
         ("holds", "Ignored fields that no check uses: `shard`. Ignored 2 events of no client.")
     );
 }
@@ -541,5 +541,5 @@ fn an_explanation_names_the_client_whose_view_fails() {
     let verdict =
         consistency::judge(&file.history, file.object, Model::MonotonicReads, Limits::default());
     let consistency::Verdict::Violated(violation) = verdict else { panic!("{verdict:?}") };
-    assert!(violation.explanation.contains("client Ann could have seen"), "{violation:?}");
+    assert!(violation.explanation.as_str().contains("client Ann could have seen"), "{violation:?}");
 }

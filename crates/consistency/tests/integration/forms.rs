@@ -125,7 +125,7 @@ fn errors_name_their_cause_and_column() {
         (call("txn", "[[:poll]]", "[[:poll {}]]"), 1, Some(31), "the kafka workload"),
     ] {
         let error = read(&text, None, None).unwrap_err();
-        assert!(error.message.contains(part), "{error}");
+        assert!(error.message.as_str().contains(part), "{error}");
         let excerpt = text.lines().nth(line - 1).unwrap();
         assert_eq!((error.line as usize, error.column(excerpt)), (line, column), "{error}");
     }

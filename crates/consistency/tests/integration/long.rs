@@ -82,7 +82,7 @@ fn compare(seeds: std::ops::Range<u64>, overlap: u64) {
         if let Verdict::Violated(violation) = verdict {
             let few = violation.culprits.iter().map(|at| history.records[*at as usize].clone());
             assert!(!is_linearizable(&few.collect::<Vec<_>>()), "seed {seed}");
-            assert!(!violation.explanation.contains("nobody had written"), "seed {seed}");
+            assert!(!violation.explanation.as_str().contains("nobody had written"), "seed {seed}");
         }
     }
     assert_eq!(outcomes.len(), 2);

@@ -29,7 +29,7 @@ fn fault(recorded: &Recorded, model: Model) -> Option<String> {
     };
     match verdict {
         Verdict::Holds(_) => None,
-        Verdict::Violated(violation) => Some(violation.explanation),
+        Verdict::Violated(violation) => Some(violation.explanation.to_string()),
         other => panic!("{other:?}\n{recorded:?}"),
     }
 }
@@ -77,7 +77,7 @@ fn registers_may_begin_with_a_value() {
     assert_eq!(fault(&reads(&steps, "", five), Model::Linearizable), None);
     let queue = done(0, "enqueue", "1", "1");
     let error = read_as(&queue, &five).unwrap_err();
-    assert!(error.message.contains("registers and keys"), "{error}");
+    assert!(error.message.as_str().contains("registers and keys"), "{error}");
 }
 
 #[test]

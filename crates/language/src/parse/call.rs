@@ -7,7 +7,7 @@ use crate::problem::{Checked, Spot, perhaps, problem};
 use crate::token::Token;
 use crate::tree::{Builtin, Call, Callee, Expression, Method, Name, Shape};
 use crate::value::Value;
-use stdx::worded;
+use stdx::phrase;
 
 /// Methods that the language lacks, and what to write in their place.
 const REFUSED: [(&str, &str); 6] = [
@@ -66,7 +66,7 @@ impl Parser<'_> {
         if let Some((word, instead)) = REFUSED_FUNCTIONS.iter().find(|it| *it.0 == *name)
             && !self.defined.iter().any(|it| it.strip_prefix("on_").unwrap_or(it) == *word)
         {
-            return problem(spot, worded!("there is no “{0}”: {1}", word, instead));
+            return problem(spot, phrase!("there is no “{0}”: {1}", word, instead));
         }
         let mut call = Call::new(name, spot, callee, Vec::new());
         let (accepts, fold) = match callee {
@@ -173,7 +173,7 @@ impl Parser<'_> {
         let name = self.name("a name")?;
         self.next += 1;
         if call.keyword(&name.text).is_some() {
-            return problem(name.spot, worded!("“{0}” stands there twice", name.text));
+            return problem(name.spot, phrase!("“{0}” stands there twice", name.text));
         }
         let orders = matches!(
             call.callee,
@@ -233,10 +233,10 @@ fn as_dictionary(Call { spot, arguments, named, .. }: Call) -> Expression {
 fn method_named(word: &str, spot: Spot) -> Checked<Method> {
     match (Method::of(word), REFUSED.iter().find(|it| it.0 == word)) {
         (Some(method), _) => Ok(method),
-        (_, Some((_, instead))) => problem(spot, worded!("there is no “{0}”: {1}", word, instead)),
+        (_, Some((_, instead))) => problem(spot, phrase!("there is no “{0}”: {1}", word, instead)),
         _ => {
             let near = perhaps(word, Method::WORDS.iter().copied());
-            problem(spot, near.after(worded!("nothing has “.{0}(…)”", word)))
+            problem(spot, near.after(phrase!("nothing has “.{0}(…)”", word)))
         }
     }
 }

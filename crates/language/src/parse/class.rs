@@ -8,7 +8,7 @@ use crate::resolve::unknown_keyword;
 use crate::token::Token;
 use crate::tree::{Builtin, Call, Callee, Expression, Function, Name, Place, Statement, Target};
 use crate::value::Value;
-use stdx::worded;
+use stdx::phrase;
 
 /// Annotations with which Python declares something other than a field.
 const PSEUDO_FIELDS: [&str; 3] = ["ClassVar", "InitVar", "KW_ONLY"];
@@ -86,7 +86,7 @@ impl Parser<'_> {
                     let known = if must_hold { "True" } else { "True, False" };
                     return problem(
                         name.spot,
-                        worded!("“{0}” takes one of these: {1}", name.text, known),
+                        phrase!("“{0}” takes one of these: {1}", name.text, known),
                     );
                 }
             }
@@ -135,10 +135,10 @@ impl Parser<'_> {
             return problem(field.spot, text);
         }
         if class.fields.contains(&field.text) {
-            return problem(field.spot, worded!("“{0}” stands there twice", field.text));
+            return problem(field.spot, phrase!("“{0}” stands there twice", field.text));
         }
         if class.fields.len() == COPIES_MAX {
-            return problem(field.spot, worded!("a dataclass has at most {0} fields", COPIES_MAX));
+            return problem(field.spot, phrase!("a dataclass has at most {0} fields", COPIES_MAX));
         }
         if self.has("=") {
             let name = Name::new(format!("{}.{}", class.name.text, field.text).into(), field.spot);
@@ -241,7 +241,7 @@ impl Parser<'_> {
                     format!("def {}({}):", function.name, all.join(", "))
                 };
                 let whole = format!("message: {}", class.name.text).into();
-                let text = worded!(
+                let text = phrase!(
                     "expected “{0}” or “{1}”, to match the dataclass on line {2}",
                     form(&class.fields),
                     form(&[whole]),

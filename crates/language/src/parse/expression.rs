@@ -11,7 +11,7 @@ use crate::tree::{
     Builtin, Callee, Clause, Comparison, Comprehension, Expression, Name, Operator, Shape,
 };
 use crate::value::Value;
-use stdx::worded;
+use stdx::phrase;
 
 impl Parser<'_> {
     /// One expression, or a tuple without brackets.
@@ -44,7 +44,7 @@ impl Parser<'_> {
         let spot = self.spot();
         let found = self.deeper(Self::choice)?;
         if let Some(word) = iterator_word(&found) {
-            let text = worded!("“{0}(…)” gives no list: write “list(…)” around it", word);
+            let text = phrase!("“{0}(…)” gives no list: write “list(…)” around it", word);
             return problem(spot, text);
         }
         Ok(found)

@@ -6,7 +6,7 @@ use super::Parser;
 use crate::problem::{Checked, perhaps, problem};
 use crate::token::Token;
 use crate::tree::Name;
-use stdx::worded;
+use stdx::phrase;
 
 const PLAYGROUND: &str = "consensus_playground";
 
@@ -170,8 +170,8 @@ fn check_known(name: &Name, known: &[&str]) -> Checked<()> {
         return Ok(());
     }
     let text = match REFUSED.iter().find(|it| *it.0 == *name.text) {
-        Some((word, instead)) => worded!("there is no “{0}”: {1}", word, instead),
-        None => perhaps(&name.text, known.iter().copied()).after(worded!(
+        Some((word, instead)) => phrase!("there is no “{0}”: {1}", word, instead),
+        None => perhaps(&name.text, known.iter().copied()).after(phrase!(
             "cannot import “{0}”; expected one of: {1}",
             name.text,
             known.join(", ")

@@ -5,7 +5,7 @@ use crate::problem::{Checked, Spot, problem};
 use crate::token::Token;
 use crate::tree::{Block, Expression, Operator, Statement, Target};
 use crate::value::Value;
-use stdx::worded;
+use stdx::phrase;
 
 impl Parser<'_> {
     pub(super) fn block(&mut self) -> Checked<Block> {
@@ -79,7 +79,7 @@ impl Parser<'_> {
         if self.is_name("match") && self.words[self.line_end() - 1].0 == Token::Mark(":") {
             return problem(
                 spot,
-                worded!("there is no “{0}”: {1}", "match", "write “if” and “elif”"),
+                phrase!("there is no “{0}”: {1}", "match", "write “if” and “elif”"),
             );
         }
         if *self.peek() == Token::Mark("@") {
@@ -168,7 +168,7 @@ impl Parser<'_> {
         for (word, statement) in [("break", Statement::Break), ("continue", Statement::Continue)] {
             if self.has(word) {
                 return match self.loops {
-                    0 => problem(spot, worded!("“{0}” stands in no loop", word)),
+                    0 => problem(spot, phrase!("“{0}” stands in no loop", word)),
                     _ => Ok(statement),
                 };
             }
@@ -212,7 +212,7 @@ impl Parser<'_> {
             if self.has(mark) {
                 let target = self.target(first)?;
                 if let Target::Many(_, spot) | Target::Slice(.., spot) = target {
-                    return problem(spot, worded!("expected one name before “{0}”", mark));
+                    return problem(spot, phrase!("expected one name before “{0}”", mark));
                 }
                 return Ok(Statement::Change(operator, target, self.expression()?, spot));
             }
@@ -282,6 +282,6 @@ impl Parser<'_> {
 fn many(all: Vec<Target>, spot: Spot) -> Checked<Target> {
     match all.iter().filter(|it| matches!(it, Target::Rest(_))).count() {
         0 | 1 => Ok(Target::Many(all, spot)),
-        _ => problem(spot, worded!("“{0}” stands there twice", "*")),
+        _ => problem(spot, phrase!("“{0}” stands there twice", "*")),
     }
 }

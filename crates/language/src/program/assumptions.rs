@@ -8,7 +8,7 @@ use crate::problem::{Checked, perhaps, problem};
 use crate::resolve::unknown_keyword;
 use crate::tree::{Expression, Function, Name};
 use crate::value::Value;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 const FAULTS: [&str; 3] = ["crash", "disk_loss", "clock_skew"];
 
@@ -35,7 +35,7 @@ impl Program {
             Expression::Constant(value @ (Value::Bool(_) | Value::Int(0..))) => value,
             _ => {
                 let values = "True, False, 0, 1, 2, …, \"function\"";
-                let text = worded!("“{0}” takes one of these: {1}", name.text, values);
+                let text = phrase!("“{0}” takes one of these: {1}", name.text, values);
                 return problem(name.spot, text);
             }
         };
@@ -45,17 +45,17 @@ impl Program {
 
     pub(super) fn take_alias(&mut self, old: &Name, value: &Expression) -> Checked<()> {
         let Expression::Constant(Value::Text(new)) = value else {
-            let text = worded!("expected a name in quotation marks for “{0}”", old.text);
+            let text = phrase!("expected a name in quotation marks for “{0}”", old.text);
             return problem(old.spot, text);
         };
         let messages = self.messages.iter().map(|kind| &*kind.name);
         let names: Vec<&str> = messages.chain(self.fields.iter().map(|it| &*it.name)).collect();
         if names.contains(&&*old.text) {
-            let text = worded!("“{0}” has a meaning already: take another name", old.text);
+            let text = phrase!("“{0}” has a meaning already: take another name", old.text);
             return problem(old.spot, text);
         }
         if !names.contains(&&**new) {
-            let text = worded!("there is no message or field “{0}”", new);
+            let text = phrase!("there is no message or field “{0}”", new);
             return problem(old.spot, perhaps(new, names).after(text));
         }
         self.assumptions.aliases.push((Arc::clone(&old.text), Arc::clone(new)));
@@ -73,9 +73,9 @@ impl Program {
     }
 
     /// The reason of the first `assert` outside the functions that this configuration makes false.
-    pub fn refusal(&self, nodes: u16, settings: &[i64]) -> Option<String> {
+    pub fn refusal(&self, nodes: u16, settings: &[i64]) -> Option<Phrase> {
         let _meter = stdx::meter::Meter::start(crate::WORK_MAX);
-        let check = |[condition, reason]: &[Function; 2]| -> Checked<Option<String>> {
+        let check = |[condition, reason]: &[Function; 2]| -> Checked<Option<Phrase>> {
             let truth = self.run_outside(condition, nodes, settings, |run, value| {
                 run.graph_of(Value::Bool(run.is_true(&value)))
             })?;
@@ -83,9 +83,9 @@ impl Program {
                 return Ok(None);
             }
             let reason = self.run_outside(reason, nodes, settings, |run, it| run.graph_of(it))?;
-            Ok(Some(self.printed(&reason, 0)))
+            Ok(Some(self.printed(&reason, 0).into()))
         };
         let mut all = self.assumptions.requirements.iter();
-        all.find_map(|it| check(it).unwrap_or_else(|problem| Some(problem.to_string())))
+        all.find_map(|it| check(it).unwrap_or_else(|problem| Some(problem.said())))
     }
 }

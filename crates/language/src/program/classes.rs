@@ -5,14 +5,14 @@ use std::sync::Arc;
 use super::{NAMES_MAX, Program};
 use crate::parse::Class;
 use crate::problem::{Problems, problem};
-use stdx::worded;
+use stdx::phrase;
 
 impl Program {
     /// Gives each dataclass its kind, once the messages are known.
     pub(super) fn take_classes(&mut self, classes: &[Class], problems: &mut Problems) {
         self.classes = vec![None; 1 + self.messages.len()];
         if let Some(class) = classes.get(NAMES_MAX) {
-            let text = worded!("a protocol has at most {0} dataclasses", NAMES_MAX);
+            let text = phrase!("a protocol has at most {0} dataclasses", NAMES_MAX);
             problems.note::<()>(problem(class.name.spot, text));
         }
         for class in classes {

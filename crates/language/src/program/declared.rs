@@ -7,7 +7,7 @@ use super::{Design, Handler, Program};
 use crate::problem::{Problem, Problems, problem};
 use crate::tree::{Expression, Function, Name, Statement};
 use crate::value::Value;
-use stdx::worded;
+use stdx::phrase;
 
 /// The value of `node_count()` while `nodes` itself is computed.
 pub(super) const NODES_UNDECLARED: u16 = 3;
@@ -155,7 +155,7 @@ impl Program {
             && problems.unless_doubtful(name).is_ok()
             && self.constraint(design).is_none()
         {
-            let text = worded!(
+            let text = phrase!(
                 "expected the name of a function such as “def {0}(everyone):”, in quotation marks",
                 name
             );

@@ -4,7 +4,7 @@ use super::{Design, Program};
 use crate::problem::{Checked, perhaps, problem};
 use crate::tree::Name;
 use crate::value::{Graph, Value};
-use stdx::worded;
+use stdx::phrase;
 
 /// The fairness of an action, which holds for each node separately.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -37,7 +37,7 @@ impl Program {
         let mut actions = self.commands[first..].iter().map(|it| &*it.name);
         let near = perhaps(name.text.trim_start_matches("action_"), actions.clone());
         let Some(index) = actions.position(|action| *action == *name.text) else {
-            let text = worded!(
+            let text = phrase!(
                 "“fairness” takes the names of actions, and there is no “def action_{0}()”",
                 name.text
             );

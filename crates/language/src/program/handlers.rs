@@ -5,9 +5,8 @@ use std::sync::Arc;
 use super::{BYTE_NAMES_MAX, Handler, MessageKind, NAMES_MAX, Program};
 use crate::problem::{Checked, Problems, Spot, problem};
 use crate::resolve::unknown_keyword;
-use crate::tree::Input;
-use crate::tree::{Builtin, Function};
-use stdx::worded;
+use crate::tree::{Builtin, Function, Input};
+use stdx::phrase;
 
 impl Program {
     /// Takes `def obsolete_Vote(term):`, once all kinds of message are known.
@@ -21,7 +20,7 @@ impl Program {
         if inputs.len() != kind.fields.len() {
             return problem(
                 *spot,
-                worded!("expected “def {0}({1}):”", name, kind.fields.join(", ")),
+                phrase!("expected “def {0}({1}):”", name, kind.fields.join(", ")),
             );
         }
         kind.obsolete = Some(number);
@@ -34,7 +33,7 @@ impl Program {
         let input_names = || inputs.iter().map(|input| Arc::clone(&input.text)).collect::<Vec<_>>();
         let needs = |count: usize, form: &str| match inputs.len() {
             found if found == count => Ok(()),
-            _ => problem(*spot, worded!("expected “def {0}({1}):”", name, form)),
+            _ => problem(*spot, phrase!("expected “def {0}({1}):”", name, form)),
         };
         if **name == *"on_start" {
             needs(0, "")?;
@@ -48,14 +47,14 @@ impl Program {
         }
         if let Some(kind) = name.strip_prefix("on_") {
             if !kind.starts_with(|c: char| c.is_ascii_uppercase()) {
-                let text = worded!(
+                let text = phrase!(
                     "a message's name begins with a capital letter: “on_Vote”, not “{0}”",
                     name
                 );
                 return problem(*spot, text);
             }
             if inputs.is_empty() {
-                return problem(*spot, worded!("expected “def {0}(sender, …):”", name));
+                return problem(*spot, phrase!("expected “def {0}(sender, …):”", name));
             }
             let fields = input_names().split_off(1);
             let line = spot.line;
@@ -76,7 +75,7 @@ impl Program {
         }
         if let Some(operation) = handler("client_") {
             if inputs.is_empty() {
-                return problem(*spot, worded!("expected “def {0}(client, …):”", name));
+                return problem(*spot, phrase!("expected “def {0}(client, …):”", name));
             }
             self.operations.push(operation);
         } else if let Some(command) = handler("command_") {

@@ -9,7 +9,7 @@ use crate::problem::{Checked, Problem, Spot, problem};
 use crate::run::Run;
 use crate::tree::{Expression, Name};
 use crate::value::{Graph, Value};
-use stdx::worded;
+use stdx::phrase;
 
 const WORDS: [&str; 3] = ["message", "label", "colour"];
 const REQUEST_WORDS: [&str; 2] = ["request", "label"];
@@ -30,7 +30,7 @@ impl Program {
                     value
                 }
                 _ => {
-                    let text = worded!("expected a name in quotation marks for “{0}”", word);
+                    let text = phrase!("expected a name in quotation marks for “{0}”", word);
                     return problem(spot, text);
                 }
             };
@@ -58,7 +58,7 @@ impl Program {
                 return unknown(word, &REQUEST_WORDS, spot);
             }
             let Expression::Constant(value @ Value::Text(text)) = value else {
-                let text = worded!("expected a name in quotation marks for “{0}”", word);
+                let text = phrase!("expected a name in quotation marks for “{0}”", word);
                 return problem(spot, text);
             };
             if word == "request" && !operations.contains(&&**text) {
@@ -81,7 +81,7 @@ impl Program {
         let fields: Vec<&str> = kind.fields.iter().map(|field| &**field).collect();
         let stranger = read.iter().find(|name| !fields.contains(name));
         stranger.map_or(Ok(()), |name| {
-            problem(spot, worded!("the message “{0}” has no field “{1}”", kind.name, name))
+            problem(spot, phrase!("the message “{0}” has no field “{1}”", kind.name, name))
         })
     }
 

@@ -11,7 +11,7 @@ use crate::problem::{Checked, Problems, Spot, problem};
 use crate::resolve::{Known, Signature, resolve};
 use crate::tree::{Builtin, Expression, Function, Name, Place, Statement};
 use crate::value::{Graph, Object, Value};
-use stdx::worded;
+use stdx::phrase;
 
 const SETTING_OPTIONS_MAX: usize = 60;
 
@@ -292,7 +292,7 @@ impl Program {
             (_, Some(_)) => {
                 return problem(
                     name.spot,
-                    worded!("expected a whole number for the setting “{0}”", name.text),
+                    phrase!("expected a whole number for the setting “{0}”", name.text),
                 );
             }
             _ => {}
@@ -330,7 +330,7 @@ fn setting_options(graph: &Graph, setting: &Name) -> Checked<Vec<Arc<str>>> {
         }
     }
     if options.is_empty() || options.len() < items.len() {
-        let text = worded!(
+        let text = phrase!(
             "expected a whole number for the setting “{0}”, or a list of 1 to {1} different names \
              of letters, digits, “-” and “_”",
             setting.text,
@@ -414,7 +414,7 @@ impl Reading {
             "disk" | "memory"
                 if *name.text == *"id" || self.fields.iter().any(|it| it.0.text == name.text) =>
             {
-                return problem(name.spot, worded!("a node has a field “{0}” already", name.text));
+                return problem(name.spot, phrase!("a node has a field “{0}” already", name.text));
             }
             "disk" => {
                 self.is_extended |= self.fields.len() > self.durable;
@@ -483,11 +483,11 @@ impl Reading {
 
     fn claim(&mut self, name: &Arc<str>, spot: Spot) -> Checked<()> {
         if DECLARATIONS.contains(&&**name) || Builtin::reserves(name) {
-            return problem(spot, worded!("“{0}” has a meaning already: take another name", name));
+            return problem(spot, phrase!("“{0}” has a meaning already: take another name", name));
         }
         match self.taken.insert(Arc::clone(name), spot) {
             Some(other) => {
-                problem(spot, worded!("“{0}” is there already, on line {1}", name, other.line))
+                problem(spot, phrase!("“{0}” is there already, on line {1}", name, other.line))
             }
             None => Ok(()),
         }

@@ -8,7 +8,7 @@ use crate::problem::{Checked, Problem, Spot, perhaps, problem};
 use crate::run::Run;
 use crate::tree::{Expression, Name};
 use crate::value::{Graph, Object, Value};
-use stdx::worded;
+use stdx::phrase;
 
 /// Fields that may be shown in a way of their own, by the words of `show(…)`.
 pub const SHOWN: [&str; 6] = ["role", "period", "log", "badge", "cut", "node"];
@@ -86,7 +86,7 @@ impl Program {
                 needed.push(&["schedule"]);
             }
             if let Some(words) = needed.iter().find(|words| !words.iter().any(|word| has(word))) {
-                let text = worded!(
+                let text = phrase!(
                     "“{0}” needs another word in the same “show(…)”; expected one of: {1}",
                     name.text,
                     words.join(", ")
@@ -122,20 +122,20 @@ impl Program {
             ("first", _) => {
                 return problem(
                     spot,
-                    worded!("expected a number from {0} to {1} for “{2}”", 0, 1, word),
+                    phrase!("expected a number from {0} to {1} for “{2}”", 0, 1, word),
                 );
             }
             ("apart" | "rows", _) | ("need", Expression::Constant(Value::Int(_))) => {
                 let least = u8::from(word != "apart");
                 let text =
-                    worded!("expected a number from {0} to {1} for “{2}”", least, least + 8, word);
+                    phrase!("expected a number from {0} to {1} for “{2}”", least, least + 8, word);
                 return problem(spot, text);
             }
             (_, Expression::Constant(Value::Text(text))) => text,
             _ => {
                 return problem(
                     spot,
-                    worded!("expected a name in quotation marks for “{0}”", word),
+                    phrase!("expected a name in quotation marks for “{0}”", word),
                 );
             }
         };
@@ -152,7 +152,7 @@ impl Program {
             "during" if self.timers.iter().any(|timer| timer.name == *text) => {}
             "during" => {
                 let near = perhaps(text, self.timers.iter().map(|timer| &*timer.name));
-                return problem(spot, near.after(worded!("there is no timer “{0}”", text)));
+                return problem(spot, near.after(phrase!("there is no timer “{0}”", text)));
             }
             _ => self.check_source(name, text)?,
         }
@@ -173,21 +173,21 @@ impl Program {
         let fields = self.fields.iter().map(|field| &*field.name);
         if ["period", "badge", "cut", "node"].contains(&word) {
             let near = perhaps(source, fields);
-            return problem(name.spot, near.after(worded!("a node has no field “{0}”", source)));
+            return problem(name.spot, near.after(phrase!("a node has no field “{0}”", source)));
         }
         if let Some(function) = self.functions.iter().find(|function| function.name == *source) {
             let text = match (word, &function.inputs[..]) {
                 ("place", [_]) => return Ok(()),
-                ("place", _) => worded!("expected “def {0}({1}):”", source, "node"),
+                ("place", _) => phrase!("expected “def {0}({1}):”", source, "node"),
                 ("stamp" | "span" | "phase" | "main" | "table", [input])
                     if *input.text == *"message" =>
                 {
                     return Ok(());
                 }
-                ("phase" | "main", _) => worded!("expected “def {0}({1}):”", source, "message"),
+                ("phase" | "main", _) => phrase!("expected “def {0}({1}):”", source, "message"),
                 (_, []) => return Ok(()),
                 (_, [input]) if *input.text == *"nodes" => return Ok(()),
-                _ => worded!("expected “def {0}():” or “def {0}(nodes):”", source),
+                _ => phrase!("expected “def {0}():” or “def {0}(nodes):”", source),
             };
             return problem(name.spot, text);
         }
@@ -195,7 +195,7 @@ impl Program {
             return Ok(());
         }
         let near = perhaps(source, fields.chain(self.functions.iter().map(|it| &*it.name)));
-        problem(name.spot, near.after(worded!("a node has no field or function “{0}”", source)))
+        problem(name.spot, near.after(phrase!("a node has no field or function “{0}”", source)))
     }
 
     /// The calls of `show(…)`: their words, each with a text or a number.
@@ -280,6 +280,6 @@ impl Program {
 
 pub(super) fn unknown<T>(word: &str, known: &[&str], spot: Spot) -> Checked<T> {
     let text =
-        worded!("“show(…)” does not know “{0}”; expected one of: {1}", word, known.join(", "));
+        phrase!("“show(…)” does not know “{0}”; expected one of: {1}", word, known.join(", "));
     problem(spot, perhaps(word, known.iter().copied()).after(text))
 }

@@ -43,7 +43,7 @@ impl Program {
         let numbers: Vec<u32> = settings.iter().map(|it| *it as u32).collect();
         let (design, mut problems) = (self.design_for(nodes, &numbers), Problems::default());
         let spot = design.symmetric.unwrap_or_default();
-        let refusal = |text: &str| Err(vec![Problem { spot, text: text.to_owned() }]);
+        let refusal = |text: &str| Err(vec![Problem { spot, text: text.into() }]);
         if design.roles.iter().any(|role| *role != design.roles[0]) {
             return refusal("symmetric nodes cannot have different roles: give “nodes” a number");
         }

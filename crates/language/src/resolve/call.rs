@@ -6,7 +6,7 @@ use super::Scope;
 use crate::problem::{Checked, perhaps, problem};
 use crate::tree::{Builtin, Call, Callee, Expression, Name};
 use crate::value::Value;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// The types that `isinstance` knows beside the kinds of record.
 const TYPES: [&str; 8] = ["bool", "dict", "frozenset", "int", "list", "set", "str", "tuple"];
@@ -67,7 +67,7 @@ impl Scope<'_, '_> {
         }
         let functions = self.known.functions.iter().map(|it| &*it.name);
         let near = perhaps(name, functions.chain(Builtin::WORDS.iter().copied()));
-        problem(spot, near.after(worded!("there is no function “{0}”", name)))
+        problem(spot, near.after(phrase!("there is no function “{0}”", name)))
     }
 
     fn record_names(&self) -> impl Iterator<Item = &str> {
@@ -92,7 +92,7 @@ impl Scope<'_, '_> {
         for (name, value) in std::mem::take(&mut call.named) {
             let place = inputs.iter().position(|input| *input == name.text).unwrap_or_default();
             if order.contains(&place) {
-                return problem(name.spot, worded!("“{0}” stands there twice", name.text));
+                return problem(name.spot, phrase!("“{0}” stands there twice", name.text));
             }
             order.push(place);
             call.arguments.push(value);
@@ -114,7 +114,7 @@ impl Scope<'_, '_> {
         if order.len() != inputs.len() {
             return problem(
                 spot,
-                worded!(
+                phrase!(
                     "expected “{0}({1})”, found {2|argument|arguments}",
                     call.name,
                     inputs.join(", "),
@@ -143,7 +143,7 @@ impl Scope<'_, '_> {
                 _ => {
                     return problem(
                         one.spot(),
-                        worded!("expected a type, or a tuple of types: {0}", known.join(", ")),
+                        phrase!("expected a type, or a tuple of types: {0}", known.join(", ")),
                     );
                 }
             }
@@ -211,7 +211,7 @@ impl Scope<'_, '_> {
         if builtin.is_extension() && (self.local(name).is_some() || self.constant(name).is_some()) {
             return problem(
                 *spot,
-                worded!(
+                phrase!(
                     "“{0}” is a variable here, which hides the function: rename the variable",
                     name
                 ),
@@ -225,7 +225,7 @@ impl Scope<'_, '_> {
         if !(least..=most).contains(&arguments.len()) {
             return problem(
                 *spot,
-                worded!(
+                phrase!(
                     "expected “{0}({1})”, found {2|argument|arguments}",
                     name,
                     form,
@@ -260,7 +260,7 @@ impl Scope<'_, '_> {
         let Expression::Constant(Value::Text(word)) = &arguments[0] else {
             return problem(
                 *spot,
-                worded!("expected “{0}({1})” with the name in quotation marks", name, form),
+                phrase!("expected “{0}({1})” with the name in quotation marks", name, form),
             );
         };
         if builtin == Rule {
@@ -269,7 +269,7 @@ impl Scope<'_, '_> {
             if word.is_empty() || !is_plain {
                 return problem(
                     *spot,
-                    worded!("a rule's name has small letters and hyphens, found “{0}”", word),
+                    phrase!("a rule's name has small letters and hyphens, found “{0}”", word),
                 );
             }
             let rules = &mut self.known.rules;
@@ -288,7 +288,7 @@ impl Scope<'_, '_> {
                     perhaps(word, self.known.program.timers.iter().map(|timer| &*timer.name));
                 problem(
                     *spot,
-                    near.after(worded!(
+                    near.after(phrase!(
                         "nothing would happen then: there is no “def timeout_{0}()”",
                         word
                     )),
@@ -298,8 +298,8 @@ impl Scope<'_, '_> {
     }
 }
 
-pub(crate) fn no_handler(message: &str) -> String {
-    worded!("no node would understand “{0}”: there is no “def on_{1}(sender, …)”", message, message)
+pub(crate) fn no_handler(message: &str) -> Phrase {
+    phrase!("no node would understand “{0}”: there is no “def on_{1}(sender, …)”", message, message)
 }
 
 fn check_keywords(call: &Call, known: &[&str]) -> Checked<()> {
@@ -313,6 +313,6 @@ fn check_keywords(call: &Call, known: &[&str]) -> Checked<()> {
 }
 
 pub(crate) fn unknown_keyword<T>(callee: &str, name: &Name, known: &[&str]) -> Checked<T> {
-    let text = worded!("“{0}({1})” has no input “{2}”", callee, known.join(", "), name.text);
+    let text = phrase!("“{0}({1})” has no input “{2}”", callee, known.join(", "), name.text);
     problem(name.spot, perhaps(&name.text, known.iter().copied()).after(text))
 }

@@ -4,7 +4,7 @@ use super::{Scope, keys_as_set};
 use crate::problem::{Checked, Spot, perhaps, problem};
 use crate::tree::{Comparison, Expression};
 use crate::value::Value;
-use stdx::worded;
+use stdx::phrase;
 
 impl Scope<'_, '_> {
     pub(super) fn comparison(
@@ -55,7 +55,7 @@ impl Scope<'_, '_> {
         self.known.problems.unless_doubtful(&format!("on_{name}"))?;
         problem(
             spot,
-            perhaps(name, kinds()).after(worded!("no message is of the kind “{0}”", name)),
+            perhaps(name, kinds()).after(phrase!("no message is of the kind “{0}”", name)),
         )
     }
 
@@ -65,7 +65,7 @@ impl Scope<'_, '_> {
             Expression::Constant(Value::Text(role)) if self.known.program.design().is_declared => {
                 problem(
                     spot,
-                    worded!(
+                    phrase!(
                         "expected a node's number, found “{0}”: name the numbers, as in “A, B = 0, 1”",
                         role
                     ),

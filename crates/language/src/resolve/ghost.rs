@@ -3,7 +3,7 @@
 use super::Scope;
 use crate::problem::{Checked, Spot, perhaps, problem};
 use crate::tree::{Callee, Expression, Field, Statement, Target};
-use stdx::worded;
+use stdx::phrase;
 
 /// How far the resolver had come before a statement.
 #[derive(Clone, Copy)]
@@ -33,7 +33,7 @@ impl Scope<'_, '_> {
         let Some(place) = fields.iter().position(|it| *it == field.text) else {
             self.known.problems.unless_doubtful(&field.text)?;
             let text =
-                worded!("there is no history variable “{0}”: name it in “ghost(…)”", field.text);
+                phrase!("there is no history variable “{0}”: name it in “ghost(…)”", field.text);
             return problem(
                 field.spot,
                 perhaps(&field.text, fields.iter().map(|it| &**it)).after(text),

@@ -8,7 +8,7 @@ use crate::resolve::no_handler;
 use crate::symbolic;
 use crate::tree::{Builtin, Call, Callee, Expression, Operator};
 use crate::value::{Object, Value};
-use stdx::worded;
+use stdx::phrase;
 
 /// The work of sending a message without values, in half units.
 const SEND_WORK: u64 = 8;
@@ -85,7 +85,7 @@ impl<O: Observer> Run<'_, O> {
             }
             Callee::Builtin(builtin) => self.builtin(builtin, call),
             Callee::Sort => self.sort(call),
-            Callee::Unknown => problem(spot, worded!("there is no function “{0}”", call.name)),
+            Callee::Unknown => problem(spot, phrase!("there is no function “{0}”", call.name)),
         }
     }
 
@@ -95,7 +95,7 @@ impl<O: Observer> Run<'_, O> {
         if values.len() != count {
             return problem(
                 call.spot,
-                worded!("“{0}” takes {1} arguments, found {2}", call.name, count, values.len()),
+                phrase!("“{0}” takes {1} arguments, found {2}", call.name, count, values.len()),
             );
         }
         if call.order.is_empty() {

@@ -8,7 +8,7 @@ use crate::problem::{Checked, Spot, problem};
 use crate::program::{Computed, Program};
 use crate::tree::Function;
 use crate::value::{Graph, Value};
-use stdx::worded;
+use stdx::phrase;
 
 impl Program {
     /// True if these are the numbers with which the source was read.
@@ -96,7 +96,7 @@ impl<O: Observer> Run<'_, O> {
             _ if self.computing.contains(&place) => {
                 return problem(
                     spot,
-                    worded!("“{0}” is defined by itself", self.program.constants[place].0),
+                    phrase!("“{0}” is defined by itself", self.program.constants[place].0),
                 );
             }
             _ => {

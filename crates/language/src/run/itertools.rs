@@ -5,7 +5,7 @@ use super::{Observer, Run, STEPS_MAX};
 use crate::problem::{Checked, Spot, problem};
 use crate::tree::{Builtin, Call, Expression};
 use crate::value::{Object, Value};
-use stdx::worded;
+use stdx::phrase;
 
 /// The tuples that a function of `itertools` has yet to give.
 #[derive(Clone)]
@@ -78,7 +78,7 @@ impl<O: Observer> Run<'_, O> {
             (_, Some(count)) => self.number(&count, call.spot)?,
         };
         if count < 0 {
-            return problem(call.spot, worded!("expected {0}, found {1}", "0, 1, 2, …", count));
+            return problem(call.spot, phrase!("expected {0}, found {1}", "0, 1, 2, …", count));
         }
         let length = count.saturating_mul(pools.len() as i64).min(STEPS_MAX + 1) as usize;
         self.spend(length, call.spot)?;

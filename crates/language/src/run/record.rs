@@ -5,7 +5,7 @@ use crate::parse::Class;
 use crate::problem::{Checked, Spot, problem};
 use crate::tree::{Call, Field, Method};
 use crate::value::{FROZENSET, Object, Value};
-use stdx::worded;
+use stdx::phrase;
 
 impl<'a, O: Observer> Run<'a, O> {
     /// The dataclass of which a value is an instance.
@@ -24,7 +24,7 @@ impl<'a, O: Observer> Run<'a, O> {
     ) -> Checked<()> {
         let index = index_of(class, &field.text, field.spot)?;
         if class.is_frozen {
-            let text = worded!(
+            let text = phrase!(
                 "“{0}” is frozen: write “replace(record, {1}=…)”",
                 class.name.text,
                 field.text
@@ -44,7 +44,7 @@ impl<'a, O: Observer> Run<'a, O> {
         else {
             return problem(
                 call.spot,
-                worded!("expected {0}, found {1}", "a record", self.kind(record)),
+                phrase!("expected {0}, found {1}", "a record", self.kind(record)),
             );
         };
         let mut changes = Vec::new();
@@ -80,7 +80,7 @@ impl<'a, O: Observer> Run<'a, O> {
         let combines =
             matches!(method, M::Difference | M::Intersection | M::SymmetricDifference | M::Union);
         if !combines && !matches!(method, M::Copy | M::IsDisjoint | M::IsSubset | M::IsSuperset) {
-            let text = worded!(
+            let text = phrase!(
                 "a frozenset has no “.{0}(…)”: make a new one with “|” or “-”",
                 method.word()
             );
@@ -96,7 +96,7 @@ impl<'a, O: Observer> Run<'a, O> {
 fn index_of(class: &Class, field: &str, spot: Spot) -> Checked<usize> {
     let Some(index) = class.fields.iter().position(|it| **it == *field) else {
         let (name, fields) = (&class.name.text, class.fields.join(", "));
-        return problem(spot, worded!("“{0}({1})” has no field “{2}”", name, fields, field));
+        return problem(spot, phrase!("“{0}({1})” has no field “{2}”", name, fields, field));
     };
     Ok(index)
 }

@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::mem::{replace, take};
 use std::sync::Arc;
 
+use stdx::Phrase;
 use stdx::sorted_map::SortedMap;
 
 use super::conditions::{Conditions, decisive_truth, is_condition, relation};
@@ -128,7 +129,7 @@ impl<'a> Recorder<'a> {
         self.has_failed
     }
 
-    pub fn finish(mut self, mut error: Option<String>) -> Trace {
+    pub fn finish(mut self, mut error: Option<Phrase>) -> Trace {
         if error.is_some() || self.has_failed {
             self.trace.effects.clear();
         }

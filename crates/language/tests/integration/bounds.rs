@@ -11,7 +11,7 @@ fn started(source: &str) -> Result<String, String> {
     let random = &mut |least, _| least;
     let surroundings = Surroundings { nodes: 100, rules: u64::MAX, settings: &[], random };
     let done = program.happen(&program.node(0, None), &Event::Start, surroundings);
-    Ok(program.printed(&done.map_err(|problem| problem.text)?.node, 1))
+    Ok(program.printed(&done.map_err(|problem| problem.text.to_string())?.node, 1))
 }
 
 fn value(expression: &str) -> Result<String, String> {

@@ -47,7 +47,7 @@ fn reason(source: &str) -> String {
     (snapshot.nodes, snapshot.everyone, snapshot.before) = (&parts.0, &parts.1, &parts.2);
     (snapshot.messages, snapshot.now_ms) = (&parts.3, 70);
     match program.evaluate(&program.invariants[0], &snapshot, around(&mut i64::min)) {
-        Ok(Verdict::Broken(reason)) => reason,
+        Ok(Verdict::Broken(reason)) => reason.to_string(),
         other => panic!("{other:?}\n{source}"),
     }
 }
@@ -87,7 +87,7 @@ fn a_step_tells_what_it_chose_printed_and_ran() {
          assert (my.x ==  # Why.\n '#')  # Why.\nkeep(1)",
     ));
     let Step { result, is_failed_assert, printed, lines, choices, .. } = step(&program);
-    assert_eq!((&*result.unwrap_err().text, is_failed_assert), ("(my.x == '#')", true));
+    assert_eq!((result.unwrap_err().text.as_str(), is_failed_assert), ("(my.x == '#')", true));
     assert_eq!(printed, ["b 2 70 False"]);
     assert_eq!((lines, program.handler_lines()), (vec![4, 5], vec![4, 5, 7, 8, 9]));
     assert_eq!((&*choices[0].value, &*choices[1].options.join(" ")), ("b", "n1 n2 n3"));
@@ -112,7 +112,9 @@ fn without_an_option_an_action_is_not_possible_and_a_command_fails() {
     let Step { result: Ok(done), ghost: None, .. } = step(&program) else { panic!() };
     assert_eq!((done.node, done.effects), (program.node(0, None), Vec::new()));
     let failed = step(&read(&source.replace("action_", "command_")));
-    assert!(failed.result.unwrap_err().text.contains("no option") && !failed.is_failed_assert);
+    assert!(
+        failed.result.unwrap_err().text.as_str().contains("no option") && !failed.is_failed_assert
+    );
 }
 
 #[test]
@@ -148,7 +150,7 @@ fn history_variables_cannot_influence_a_node() {
         "ghost.n = choose([1])",
     ] {
         assert!(
-            step(&read(&action(body))).result.unwrap_err().text.contains("of its own"),
+            step(&read(&action(body))).result.unwrap_err().text.as_str().contains("of its own"),
             "{body}"
         );
     }

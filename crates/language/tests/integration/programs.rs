@@ -120,7 +120,7 @@ fn an_election_has_one_leader_and_two_without_its_rule() {
         let count = (0..3).filter(|node| cluster.field(*node, "role") == "leader").count();
         assert_eq!(count, leaders, "{without:?}");
         let verdict = &cluster.verdicts()["one_leader_a_term"];
-        let broken = Verdict::Broken("No two nodes lead in the same term.".to_owned());
+        let broken = Verdict::Broken("No two nodes lead in the same term.".into());
         assert_eq!(*verdict, if leaders == 1 { Verdict::Holds } else { broken });
         assert_eq!(cluster.missed, u64::from(!without.is_empty()));
     }

@@ -263,7 +263,9 @@ fn everyday_constructs_work_as_in_python_or_name_an_alternative() {
         let source = format!("{OUTSIDE}{}", program(&body));
         match &Program::problems(&source)[..] {
             [] if alternative.is_empty() => sources.push(source),
-            [only] if !alternative.is_empty() && only.text.contains(alternative) => refusals += 1,
+            [only] if !alternative.is_empty() && only.text.as_str().contains(alternative) => {
+                refusals += 1
+            }
             problems => panic!("{line}: {problems:?}"),
         }
     }

@@ -41,7 +41,7 @@ fn history_variables_hold_copies_and_constants_do_not_change() {
         run("ghost.b = my.a; my.a.term = 1; ghost.b.term += 1").unwrap(),
         "Vote(term=1)Vote(term=8)"
     );
-    assert!(run("FIRST.term = 1").unwrap_err().text.contains("cannot change"));
+    assert!(run("FIRST.term = 1").unwrap_err().text.as_str().contains("cannot change"));
 }
 
 #[test]
@@ -91,7 +91,10 @@ fn an_unsupported_declaration_is_one_problem_with_an_alternative() {
     ] {
         let problems = Program::problems(&format!("{VOTE}{rest}\ndef f(): return Vote(1).term\n"));
         let [problem] = &problems[..] else { panic!("{rest}: {problems:?}") };
-        assert!(problem.spot.line == line && problem.text.contains(says), "{rest}: {problem}");
+        assert!(
+            problem.spot.line == line && problem.text.as_str().contains(says),
+            "{rest}: {problem}"
+        );
     }
 }
 
@@ -106,7 +109,8 @@ fn large_or_endless_values_end_at_a_bound() {
         let class = "@dataclass\nclass Endless: a: int = field(default_factory=Endless)";
         let problem = Program::read(&format!("{class}\nA = {value}")).unwrap_err();
         assert!(
-            problem.text.contains("more than") || problem.text.contains("too many"),
+            problem.text.as_str().contains("more than")
+                || problem.text.as_str().contains("too many"),
             "{problem}"
         );
     }

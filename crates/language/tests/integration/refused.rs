@@ -40,7 +40,7 @@ fn what_python_would_do_otherwise_is_refused_with_its_remedy() {
     ] {
         let problem = refused(&in_function(line));
         assert_eq!((problem.spot.line, problem.spot.column), (3, column), "{line}: {problem}");
-        assert!(problem.text.contains(says), "{line}: {problem}");
+        assert!(problem.text.as_str().contains(says), "{line}: {problem}");
     }
     for (source, line, says) in [
         ("disk(a = 0)\ndisk(a = 1)", 2, "already"),
@@ -84,7 +84,7 @@ fn what_python_would_do_otherwise_is_refused_with_its_remedy() {
     ] {
         let problem = refused(source);
         assert_eq!(problem.spot.line, line, "{source}: {problem}");
-        assert!(problem.text.contains(says), "{source}: {problem}");
+        assert!(problem.text.as_str().contains(says), "{source}: {problem}");
     }
 }
 
@@ -152,9 +152,9 @@ fn a_hostile_text_ends_with_a_sentence() {
         (format!("x = {}1", "- ".repeat(20_000)), "in one another"),
         (format!("x = \"{}\"", "a".repeat(70_000)), "at most"),
     ] {
-        let problem =
-            run(&source).map_or_else(|problem| problem.text, |found| format!("it ended: {found}"));
-        assert!(problem.contains(says), "{problem}\n{}", &source[..source.len().min(300)]);
+        let problem = run(&source)
+            .map_or_else(|problem| problem.text, |found| format!("it ended: {found}").into());
+        assert!(problem.as_str().contains(says), "{problem}\n{}", &source[..source.len().min(300)]);
     }
     // A list that holds itself is kept, compared by identity, and can be left again.
     assert_eq!(run(&body("    my.x.append(my.x)\n    my.x = len(my.x[1][1])")).unwrap(), "2");
@@ -270,7 +270,10 @@ fn a_design_cannot_compare_with_what_is_never_there() {
     ] {
         let problem =
             refused(&format!("cluster(nodes=['db'])\ndef on_Vote(sender): pass\n{code}\n"));
-        assert!(problem.spot.line == 3 && problem.text.contains(says), "{code}: {problem}");
+        assert!(
+            problem.spot.line == 3 && problem.text.as_str().contains(says),
+            "{code}: {problem}"
+        );
     }
     Program::read("cluster()\nmemory(kind='')\ndef always_x(nodes): return nodes[0].kind != 'a'")
         .unwrap();

@@ -62,7 +62,7 @@ fn run_test(
     let conclusion = findings.conclude();
     let summary = match count > 1 && conclusion.holds() {
         true => format!("No violation in {}.", counted(count, "run")),
-        false => conclusion.summary().to_owned(),
+        false => conclusion.summary().to_string(),
     };
     // Scripts that grade exercises look for Maelstrom's words in the last line.
     let words = match conclusion.outcome() {

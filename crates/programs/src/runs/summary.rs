@@ -33,7 +33,7 @@ pub(super) fn json(report: &Report, Plan { settings, .. }: &Plan) -> Value {
     object["workload"] = json!(settings.workload.name());
     object["nodes"] = json!(settings.nodes);
     object["seed"] = json!(settings.seed);
-    object["why"] = report.conclusion.reasons().iter().map(|it| &*it.text).collect();
+    object["why"] = report.conclusion.reasons().iter().map(|it| it.text.as_str()).collect();
     object["notes"] = json!(report.notes);
     object["log"] = fault_of(report).iter().flat_map(|fault| fault.log.clone()).collect();
     with_conclusion(object, &report.conclusion)

@@ -6,7 +6,7 @@ use consistency::{
     Violation, judge,
 };
 use serde_json::{Map, Value};
-use stdx::wording;
+use stdx::{Phrase, wording};
 
 use super::reads::Reads;
 use super::{Datum, Judgement, NO_SUCH_KEY, Operation, Outcome, Workload};
@@ -84,8 +84,6 @@ fn each_model(
     models: &str,
     check: impl Fn(&str) -> Result<Judgement, String>,
 ) -> Result<Judgement, String> {
-    // The page translates explanations by their templates.
-    wording::record();
     let (first, others) = models.split_once(',').unzip();
     let mut judgement = check(first.unwrap_or(models).trim())?;
     for name in others.into_iter().flat_map(|others| others.split(',')) {
@@ -256,20 +254,21 @@ fn judgement(found: Found, model: &str, count: usize) -> Judgement {
                 "unclear",
                 "it is unknown whether {count|1 operation is|# operations are} {model}: {why}."
             ),
-            why,
+            &why.into(),
         ),
     };
     Judgement::new(holds, sentence.with("count", &count).with("model", &model))
 }
 
 /// A sentence with a checker's words as `why`, and with the templates of their parts as `wordings`.
-fn explained(sentence: Sentence, why: &str) -> Sentence {
-    let (mut wordings, mut texts) = (Map::new(), vec![why.to_owned()]);
-    while let Some(text) = texts.pop() {
-        let parts = wording::of(&text);
-        if !parts.is_empty() && wordings.insert(text, parts.clone().into()).is_none() {
-            texts.extend(parts.into_iter().skip(1));
+fn explained(sentence: Sentence, why: &Phrase) -> Sentence {
+    let (mut wordings, mut parts) = (Map::new(), vec![why]);
+    while let Some(part) = parts.pop() {
+        if let Some(template) = part.template().map(wording::plural) {
+            let values = part.values().iter().map(Phrase::as_str);
+            wordings.insert(part.to_string(), std::iter::once(&*template).chain(values).collect());
         }
+        parts.extend(part.values());
     }
-    sentence.with("why", &why).with("wordings", &Value::Object(wordings))
+    sentence.with("why", why).with("wordings", &Value::Object(wordings))
 }

@@ -269,7 +269,7 @@ impl<'a> Binder<'a> {
         match kind {
             // A cast shortens a text without the error that a column gives.
             Type::Text { length: Some(_), .. } => {
-                Err(at.refuse(phrase!("a cast to {0} is not modelled", name)))
+                Err(at.refuse(phrase!("a cast to {0} is not modelled", name.to_string())))
             }
             Type::Text { .. } if operand.kind.is_text() => Ok(operand.unpadded()),
             Type::Text { .. } => Ok(Typed::apply(Operator::Convert(kind), vec![operand], kind, at)),
@@ -292,7 +292,7 @@ impl<'a> Binder<'a> {
         let Some(table) = self.table else {
             return Err(at.refuse(phrase!(
                 "a column such as {0} cannot be used here; put a text in single quotes",
-                name
+                name.to_string()
             )));
         };
         let qualifier = qualifier.map(|qualifier| folded(qualifier, database));
@@ -303,8 +303,11 @@ impl<'a> Binder<'a> {
                 return Err(at.refuse(phrase!("the statement has no table {0}", qualifier)));
             }
             None if self.proposed.is_some() && !database.is_mysql() => {
-                let message =
-                    phrase!("{0} is ambiguous; write {1}.{0} or EXCLUDED.{0}", name, table.name);
+                let message = phrase!(
+                    "{0} is ambiguous; write {1}.{0} or EXCLUDED.{0}",
+                    name.to_string(),
+                    table.name
+                );
                 return Err(at.refuse(message));
             }
             _ => {}

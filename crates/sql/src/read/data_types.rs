@@ -19,11 +19,11 @@ pub(super) fn modelled(name: &DataType, database: Database, at: Position) -> Res
     kind.ok_or_else(|| {
         let other = if database.is_mysql() { of_postgresql(name) } else { of_mysql(name) };
         at.refuse(match other {
-            Some(_) => phrase!("{0} has no type {1}", database, name),
+            Some(_) => phrase!("{0} has no type {1}", database, name.to_string()),
             None => phrase!(
                 "the type {0} is not modelled; expected an integer, DECIMAL, a text, BOOLEAN, DATE or \
                  TIMESTAMP",
-                name
+                name.to_string()
             ),
         })
     })

@@ -51,7 +51,7 @@ impl Binder<'_> {
             }
             _ => Err(operands[0].at.refuse(phrase!(
                 "{0} is not modelled for {1}",
-                operator,
+                operator.to_string(),
                 self.database
             ))),
         }

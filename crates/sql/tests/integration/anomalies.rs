@@ -18,7 +18,7 @@ fn around(first: &str, between: &str, last: &str) -> String {
 }
 
 fn label(text: &str, level: Level) -> String {
-    run(text, level).verdict().label.english()
+    run(text, level).verdict().label.to_string()
 }
 
 const GET: &str = "SELECT value FROM t WHERE id = 1";
@@ -93,7 +93,7 @@ fn a_missing_key_that_a_write_finds_is_a_phantom() {
 fn the_sentence_has_the_transactions_and_the_steps() {
     let text = around(GET, PUT, "UPDATE t SET value = :read + 5 WHERE id = 1");
     assert_eq!(
-        run(&text, MYSQL).verdict().sentence.english(),
+        run(&text, MYSQL).verdict().sentence,
         "Lost update: T1 misses T2’s change in step 1, and overwrites it in step 4. \
          No serial order gives this result."
     );

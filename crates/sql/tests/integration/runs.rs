@@ -79,7 +79,7 @@ fn generated_ids_with_holes_are_no_anomaly() {
 fn only_a_run_whose_transactions_all_commit_is_good() {
     let label = |text: &str| {
         let verdict = run(&format!("{TABLE}{text}"), POSTGRESQL).verdict();
-        (verdict.label.english(), verdict.mood == sql::Mood::Good)
+        (verdict.label, verdict.mood == sql::Mood::Good)
     };
     assert_eq!(label("T1: DELETE FROM t;\nT2: DELETE FROM t;"), ("both commit".into(), true));
     for (text, expected) in [
@@ -108,7 +108,7 @@ fn a_line_of_locks_keeps_the_ends_of_a_gap_among_many_keys() {
     assert_eq!(keys, ["10", "…", "400", "407", "410", "…"]);
     assert_eq!(Vec::from_iter(line.spans.iter().map(|it| (it.from, it.to))), [(3, 5), (4, 4)]);
     assert_eq!(
-        run.transcript().sentence.english(),
+        run.transcript().sentence,
         "T2 waits for T1, because it needs to insert into the gap (400, 410) of t.PRIMARY"
     );
 }

@@ -213,7 +213,7 @@ fn the_conclusion_states_all_input_that_was_not_used() {
         let trace = read(&text, None).unwrap();
         let converted = read(&trace.lines().collect::<Vec<_>>().join("\n"), None).unwrap();
         for conclusion in [trace.conclusion(), converted.conclusion()] {
-            let texts: Vec<&str> = conclusion.omitted().iter().map(|it| &*it.text).collect();
+            let texts: Vec<&str> = conclusion.omitted().iter().map(|it| it.text.as_str()).collect();
             assert_eq!(texts.join(" "), omitted, "{text}");
         }
     }

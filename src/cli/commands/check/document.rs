@@ -44,11 +44,13 @@ impl Checker<'_> {
             Diagnostic::new(message).at(&document.name, &document.content, line, column)
         };
         let (Link { scenario, recorded }, lines) = match &found.claim {
-            Claim::Mistake(message) => return self.tally.unreadable(&locate(None, message)),
+            Claim::Mistake(message) => {
+                return self.tally.unreadable(&locate(None, message.as_str()));
+            }
             Claim::Address(address) => match check_address(address) {
                 Ok(Some(link)) => (link, Vec::new()),
                 Ok(None) => return self.tally.valid("link"),
-                Err(why) => return self.tally.unreadable(&locate(None, &why)),
+                Err(why) => return self.tally.unreadable(&locate(None, why.as_str())),
             },
             Claim::Text { text: source, .. } => match text::parse_with_lines(source) {
                 Ok((scenario, lines)) => {
@@ -59,7 +61,7 @@ impl Checker<'_> {
                 }
                 Err(first) => {
                     for TextError { line, column, message } in program::all_errors(source, first) {
-                        self.tally.unreadable(&locate(Some((line, column)), &message));
+                        self.tally.unreadable(&locate(Some((line, column)), message.as_str()));
                     }
                     return;
                 }

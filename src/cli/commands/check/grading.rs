@@ -69,7 +69,7 @@ impl Mark {
 
     /// Why this is no pass; empty for a pass.
     pub fn reason(&self) -> &str {
-        if self.conclusion.holds() { "" } else { &self.conclusion.reasons()[0].text }
+        if self.conclusion.holds() { "" } else { self.conclusion.reasons()[0].text.as_str() }
     }
 }
 
@@ -235,7 +235,7 @@ pub(super) fn serve() -> Result<Ending, Diagnostic> {
 }
 
 fn refuse(TextError { line, message, .. }: TextError) {
-    send(&Message::Refused(Mark::unreadable(line, message)));
+    send(&Message::Refused(Mark::unreadable(line, message.to_string())));
 }
 
 fn search(source: &str, tries_empty_gaps: bool) -> Result<(), TextError> {

@@ -13,6 +13,7 @@ use std::time::{Duration, Instant};
 
 use clap::{Args, value_parser};
 use files::Kind;
+use stdx::Phrase;
 use tables::{Mapping, is_table_name};
 
 use self::folder::Entry;
@@ -109,9 +110,9 @@ pub fn quick_test(run: &Run, cluster: &ClusterOptions, limit: Duration) -> Quick
 }
 
 /// Starts a deadline. The function returns the reason to stop once `limit` has passed.
-fn stop_after(limit: Duration) -> impl Fn() -> Option<String> {
+fn stop_after(limit: Duration) -> impl Fn() -> Option<Phrase> {
     let start = Instant::now();
-    move || (start.elapsed() > limit).then(|| grading::time_is_over(limit))
+    move || (start.elapsed() > limit).then(|| grading::time_is_over(limit).into())
 }
 
 /// The source code of a scenario's protocol, if it has any.
@@ -202,7 +203,7 @@ impl Checker<'_> {
         } else if run.is_protocol {
             let QuickTest { conclusion, notes, .. } =
                 quick_test(&run, self.cluster, self.time_limit);
-            notes.iter().for_each(|note| self.tally.note(note));
+            notes.iter().for_each(|note| self.tally.note(note.as_str()));
             self.tally.whole(noun, &conclusion);
         } else if self
             .challenges(&scenario, &run.blocks, |line, text| run.at_line(Some(line), text))
@@ -224,7 +225,7 @@ impl Checker<'_> {
             self.tally.count("run");
         }
         for Finding { line, conclusion } in &findings {
-            self.tally.located(&locate(*line, conclusion.summary()), conclusion);
+            self.tally.located(&locate(*line, conclusion.summary().as_str()), conclusion);
         }
         findings.is_empty()
     }
@@ -238,7 +239,7 @@ impl Checker<'_> {
     ) {
         self.tally.count(noun);
         for (step, failure) in replay.failures() {
-            self.tally.located(&locate(step, &failure.reasons()[0].text), &failure);
+            self.tally.located(&locate(step, failure.reasons()[0].text.as_str()), &failure);
         }
     }
 

@@ -86,9 +86,11 @@ fn code_of(scenario: &Scenario) -> Result<String, String> {
 
 fn source_in(claim: &Claim) -> Result<String, String> {
     match claim {
-        Claim::Address(address) => code_of(&check_address(address)?.ok_or(NO_CODE)?.scenario),
+        Claim::Address(address) => {
+            code_of(&check_address(address).map_err(|it| it.to_string())?.ok_or(NO_CODE)?.scenario)
+        }
         Claim::Text { text, .. } => code_of(&text::parse(text).map_err(|error| error.to_string())?),
-        Claim::Mistake(message) => Err(message.clone()),
+        Claim::Mistake(message) => Err(message.to_string()),
     }
 }
 

@@ -56,10 +56,10 @@ impl Tally {
             self.print(&conclusion.clone().split_omissions().0.to_string().into(), &mark);
         }
         for reason in conclusion.reasons().iter().filter(|_| !conclusion.holds()) {
-            let text = if reason.text.starts_with(word) {
+            let text = if reason.text.as_str().starts_with(word) {
                 reason.text.clone()
             } else {
-                format!("{word}: {}", reason.text)
+                format!("{word}: {}", reason.text).into()
             };
             self.print(&text.into(), &mark);
         }
@@ -118,7 +118,7 @@ impl Tally {
     fn include(&mut self, part: &Conclusion) {
         let (part, omitted) = part.clone().split_omissions();
         self.findings.include(&part);
-        omitted.iter().for_each(|omission| self.omit(&omission.kind, &omission.text));
+        omitted.iter().for_each(|omission| self.omit(&omission.kind, omission.text.as_str()));
     }
 
     /// Records an omission. With several inputs it also gets a note, as the verdict's line cannot list all.
@@ -171,7 +171,10 @@ impl Tally {
         let conclusion = add(&self.skipped, add(&self.omitted, self.conclusion()));
         // Programs take each object on standard output for a failure.
         if output::mode().is_json {
-            conclusion.omitted().iter().for_each(|omission| report::warning(&omission.text));
+            conclusion
+                .omitted()
+                .iter()
+                .for_each(|omission| report::warning(omission.text.as_str()));
         }
         Ok(conclusion)
     }

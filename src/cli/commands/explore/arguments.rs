@@ -332,7 +332,7 @@ fn start_of(run: Run, clients: Option<u8>) -> Result<Scenario, Diagnostic> {
     if !scenario.steps.is_empty() {
         run.timeline()?;
         for (step, failure) in Replay::of(&scenario, None).failures().filter(|it| it.0.is_some()) {
-            let unmet = run.at_step(step, &failure.reasons()[0].text);
+            let unmet = run.at_step(step, failure.reasons()[0].text.as_str());
             report::warning(&format!("the search starts after an unmet expectation: {unmet}"));
         }
     }

@@ -11,6 +11,7 @@ mod workers;
 use std::time::Instant;
 
 use serde_json::{Value, json};
+use stdx::Phrase;
 use stdx::conclusion::{Conclusion, INTERRUPTED, LIMIT};
 use stdx::wording::counted;
 
@@ -284,7 +285,7 @@ fn search_worlds(
 fn afterwards(scenario: &Scenario, story: &Story) -> Vec<String> {
     let steps = story.scenario.steps.iter().skip(scenario.steps.len() + story.lines.len());
     let acts = steps.filter(|step| !matches!(step, Step::Expect(_) | Step::Note(..)));
-    acts.map(|step| scenario.step_text(step)).collect()
+    acts.map(|step| scenario.step_text(step).to_string()).collect()
 }
 
 /// The limit or interruption that ended a search, with the option that changes it.
@@ -293,7 +294,7 @@ fn early_end<S: Space>(
     waited: &Waited,
     arguments: &ExploreArguments,
     way: Way,
-) -> Option<(&'static str, String)> {
+) -> Option<(&'static str, Phrase)> {
     let limits = arguments.limits();
     let is_walk = matches!(way.strategy, Strategy::Random | Strategy::Swarm);
     let (kind, end) = match (waited.ended_by, search.progress()) {
@@ -313,7 +314,7 @@ fn early_end<S: Space>(
         (None, Progress::StatesReached) => (LIMIT, "gave up (--states makes it go on)".to_owned()),
         (None, _) => return None,
     };
-    Some((kind, format!("Nothing was found, but the search {end}.")))
+    Some((kind, format!("Nothing was found, but the search {end}.").into()))
 }
 
 fn summary<S: Space>(
@@ -356,7 +357,7 @@ fn summary<S: Space>(
         "expectedCollisions": counts.expected_collisions_millionths() as f64 / 1e6,
     });
     match finding {
-        Some(Finding::Violation { property, why }) => {
+        Some(Finding::Violation { property, why, .. }) => {
             value["violated"] = json!({ "property": property, "why": why });
         }
         Some(Finding::Goal) => value["goal"] = json!(true),

@@ -3,6 +3,7 @@
 use std::fmt::Display;
 
 use serde_json::Value;
+use stdx::Phrase;
 use stdx::conclusion::Conclusion;
 use stdx::wording::counted;
 
@@ -118,7 +119,7 @@ fn properties(report: &SearchReport) {
 }
 
 fn coverage(report: &SearchReport, conclusion: &Conclusion) {
-    let is_reason = |text: &String| conclusion.reasons().iter().any(|it| it.text == *text);
+    let is_reason = |text: &Phrase| conclusion.reasons().iter().any(|it| it.text == *text);
     list("not tried", report.not_tried.iter().filter(|text| !is_reason(text)));
     let row = |HandlerReport { name, count, .. }: &HandlerReport| match count {
         0 => format!("    never  {name}"),

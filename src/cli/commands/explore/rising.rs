@@ -54,7 +54,7 @@ pub(super) fn explore(
         (result.conclusion.holds(), exhausted.as_ref().filter(|it| !it.is_empty()))
     {
         let budget = format!("the budget {}", Budget::parse(budget)?.in_words());
-        let summary = result.conclusion.summary().replace("the budget", &budget);
+        let summary = result.conclusion.summary().as_str().replace("the budget", &budget);
         result.conclusion = result.conclusion.with_summary(summary);
     }
     result.value["until"] = json!({ "exhausted": exhausted, "end": end, "levels": levels });

@@ -1,6 +1,7 @@
 //! `explore --table`: the table of designs, as text, Markdown or JSON.
 
 use serde_json::{Value, json};
+use stdx::Phrase;
 use stdx::conclusion::{INTERRUPTED, LIMIT};
 
 use super::ExploreArguments;
@@ -22,7 +23,7 @@ pub(super) fn execute(arguments: &ExploreArguments) -> Result<Ending, Diagnostic
     }
     let (view, conclusion) = (search.view(), search.conclusion());
     let link = |index| search.run(index)?.map(|run| run.link()).transpose();
-    let links = (0..view.cells.len()).map(link).collect::<Result<Vec<_>, String>>()?;
+    let links = (0..view.cells.len()).map(link).collect::<Result<Vec<_>, Phrase>>()?;
     if arguments.json {
         report::json(to_json(&search, &view, &links), Some(&conclusion));
     } else if arguments.markdown {
@@ -58,9 +59,9 @@ fn search_cell(search: &mut TableSearch, arguments: &ExploreArguments) {
     });
     match waited.ended_by {
         Some(Interruption::Memory) => {
-            search.cut_short((LIMIT, "The search reached its limit of memory.".to_owned()));
+            search.cut_short((LIMIT, "The search reached its limit of memory.".into()));
         }
-        Some(_) => search.cut_short((INTERRUPTED, "The search was stopped by Ctrl-C.".to_owned())),
+        Some(_) => search.cut_short((INTERRUPTED, "The search was stopped by Ctrl-C.".into())),
         None => {}
     }
 }
@@ -90,7 +91,7 @@ fn verdict_of(cell: &CellView) -> String {
         "violated" => '✗',
         _ => '?',
     };
-    format!("{sign} {}", cell.failure.as_ref().map_or(&cell.text, |words| &words.en))
+    format!("{sign} {}", cell.failure.as_ref().map_or(cell.text.as_str(), |words| &words.en))
 }
 
 /// The header lines and options of the whole table, of each row and of each column.
@@ -118,12 +119,12 @@ fn print(view: &TableView, links: &[Option<String>]) {
     }
     print_columns(&lines);
     for (cell, link) in view.cells.iter().zip(links) {
-        say!("{}: {}; {}", cell.title, verdict_of(cell), cell.details.join("; "));
+        say!("{}: {}; {}", cell.title, verdict_of(cell), Phrase::join(cell.details.clone(), "; "));
         link.iter().for_each(|link| say!("  {}", replay_command(link)));
     }
     say!("");
     own_lines(view).for_each(|(name, lines)| say!("{name}: {lines}"));
-    view.notes.iter().for_each(|note| report::note(note));
+    view.notes.iter().for_each(|note| report::note(note.as_str()));
 }
 
 /// Escapes the characters that Markdown would interpret in a cell.
@@ -156,12 +157,19 @@ fn markdown(view: &TableView, links: &[Option<String>], site: &str) -> Vec<Strin
         let cell = |index: usize| {
             let verdict = escaped(&verdict_of(&view.cells[index]));
             let linked = links[index].as_ref().map(|link| format!("[{verdict}][{}]", label(link)));
-            with_details(linked.unwrap_or(verdict), &view.cells[index].details)
+            with_details(
+                linked.unwrap_or(verdict),
+                &Vec::from_iter(view.cells[index].details.iter().map(Phrase::to_string)),
+            )
         };
         let cells = (number * columns..(number + 1) * columns).map(cell);
         lines.push(row([heading(design)].into_iter().chain(cells).collect()));
     }
-    lines.extend([String::new(), escaped(&view.notes.join(" ")), String::new()]);
+    lines.extend([
+        String::new(),
+        escaped(Phrase::join(view.notes.clone(), " ").as_str()),
+        String::new(),
+    ]);
     lines.extend(own_lines(view).map(|(name, own)| format!("- {}: `{own}`", escaped(name))));
     lines.push(String::new());
     lines.extend(links.iter().flatten().map(|link| format!("[{}]: {site}#{link}", label(link))));

@@ -55,7 +55,7 @@ fn object(Checked { content, checks, strongest }: &Checked) -> Value {
                 value["orders"] = orders.iter().map(order).collect();
             }
             Verdict::Violated(violation) => {
-                value["explanation"] = violation.explanation.clone().into();
+                value["explanation"] = violation.explanation.as_str().into();
                 value["culprits"] = violation.culprits.iter().map(operation).collect();
                 value["longest"] = violation.longest.records.clone().into();
                 value["tried"] = violation.tried.into();
@@ -88,7 +88,7 @@ fn object(Checked { content, checks, strongest }: &Checked) -> Value {
 }
 
 fn add_finding(value: &mut Value, finding: &Finding) {
-    value["anomaly"] = finding.name.clone().into();
+    value["anomaly"] = finding.name.as_str().into();
     value["also"] = finding.also.map(|also| also.name()).into();
     value["excludes"] = finding.excludes.iter().map(|level| level.name()).collect();
     let dependency = |one: &Dependency| {

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use consistency::Model;
 use consistency::formats::{FileError, HistoryFile, Mapping, RUN_FILES, history_in, omitted_from};
 use files::{Diagnostic, Input, Kind};
+use stdx::Phrase;
 use stdx::conclusion::Conclusion;
 
 use super::HistoryArguments;
@@ -22,7 +23,7 @@ pub(super) struct Source {
     pub(super) name: String,
     files: Result<Vec<PathBuf>, Diagnostic>,
     /// Sentences on the rest of the folder.
-    omissions: Vec<String>,
+    omissions: Vec<Phrase>,
 }
 
 /// A history that was read.
@@ -30,7 +31,7 @@ pub(super) struct Content {
     pub(super) name: String,
     pub(super) file: HistoryFile,
     /// The omissions of the folder and of the file.
-    pub(super) omissions: Vec<String>,
+    pub(super) omissions: Vec<Phrase>,
     parts: Vec<Part>,
 }
 
@@ -101,7 +102,7 @@ impl Source {
             }
             Err(error) => Err(match (misplaced, error.conclusion()) {
                 (Some(misplaced), _) => Unchecked::Bad(misplaced),
-                (_, Some(conclusion)) => Unchecked::Empty(error.message, conclusion),
+                (_, Some(conclusion)) => Unchecked::Empty(error.message.to_string(), conclusion),
                 _ => Unchecked::Bad(self.diagnostic(&error, &text, &parts, arguments)),
             }),
         }

@@ -25,11 +25,14 @@ pub(super) fn sentence(content: &Content, check: &Check) -> String {
     match verdict {
         Verdict::Holds(_) if is_test => format!("passes the {name} test."),
         Verdict::Violated(violation) if is_test => {
-            format!("fails the {name} test: {}", short(&violation.explanation, SENTENCE_MAX))
+            format!(
+                "fails the {name} test: {}",
+                short(violation.explanation.as_str(), SENTENCE_MAX)
+            )
         }
         Verdict::Holds(_) => format!("{name}."),
         Verdict::Violated(violation) => {
-            format!("not {name}: {}", short(&violation.explanation, SENTENCE_MAX))
+            format!("not {name}: {}", short(violation.explanation.as_str(), SENTENCE_MAX))
         }
         Verdict::NotApplicable(why) if is_test => format!("the {name} test is undecided: {why}."),
         Verdict::GaveUp(limit) => {
@@ -82,12 +85,13 @@ pub(super) fn facts(checked: &Checked, arguments: &HistoryArguments) -> Vec<Stri
     );
     let strongest = checked.strongest.iter().map(|strongest| match &strongest.holding[..] {
         _ if strongest.undecided.is_empty() || output::mode().is_verbose => strongest.sentence(),
-        [] => "Other models may hold; --verbose searches longer for them.".to_owned(),
+        [] => "Other models may hold; --verbose searches longer for them.".into(),
         holding => {
             format!("These hold: {}; --verbose searches longer for others.", holding.join(", "))
+                .into()
         }
     });
-    strongest.chain([read]).chain(content.file.notes()).collect()
+    strongest.chain([read.into()]).chain(content.file.notes()).map(|it| it.to_string()).collect()
 }
 
 /// Prints one verdict with its explanation.

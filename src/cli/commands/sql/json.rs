@@ -56,7 +56,7 @@ fn result(run: &Run, linker: &Linker) -> Json {
         "statements": Json::from_iter((0..count).map(|number| statement(server, number))),
         "tables": Map::from_iter(tables),
         "serializable": serializable,
-        "anomaly": verdict.anomaly.map(|it| it.name().english()),
+        "anomaly": verdict.anomaly.map(|it| it.name()),
         "link": linker.link(run),
     })
 }

@@ -97,9 +97,8 @@ pub fn execute(arguments: &SqlArguments) -> Result<Ending, Diagnostic> {
     let input = Input::open(&arguments.file)?;
     let name = input.name().to_owned();
     let text = input.text(CHARACTERS_MAX * char::MAX.len_utf8(), "an SQL script")?;
-    let refused = |why: Refusal| {
-        Diagnostic::new(why.message().english()).at(&name, &text, why.line(), why.column())
-    };
+    let refused =
+        |why: Refusal| Diagnostic::new(why.message()).at(&name, &text, why.line(), why.column());
     let (database, isolation) = LEVELS[arguments.level];
     let script = Arc::new(Script::read(&text, database).map_err(refused)?);
     let start = Run::new(Arc::clone(&script), isolation).map_err(refused)?;

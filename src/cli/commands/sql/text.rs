@@ -56,11 +56,8 @@ fn run(run: &Run, has_locks: bool, linker: &Linker) {
     {
         let name = &script.connections()[step.connection];
         say!("{number:>2}  {name}: {}", script.statements()[step.statement].text());
-        let scan = run
-            .server()
-            .access(step.statement)
-            .map(|it| format!(" [{}]", it.description().english()));
-        say!("{INDENT}{}{}", entry.result.english(), scan.unwrap_or_default());
+        let scan = run.server().access(step.statement).map(|it| format!(" [{}]", it.description()));
+        say!("{INDENT}{}{}", entry.result, scan.unwrap_or_default());
         if has_locks {
             locks(&server);
         }
@@ -77,8 +74,8 @@ fn run(run: &Run, has_locks: bool, linker: &Linker) {
     }
     let verdict = run.verdict();
     match verdict.anomaly.filter(|_| !verdict.facts.has_deadlock) {
-        Some(_) => say!("{}", verdict.sentence.english()),
-        None => say!("Result: {}. {}", verdict.label.english(), verdict.sentence.english()),
+        Some(_) => say!("{}", verdict.sentence),
+        None => say!("Result: {}. {}", verdict.label, verdict.sentence),
     }
     if let Some(link) = linker.link(run) {
         say!("{}", replay_command(link));
@@ -91,7 +88,7 @@ fn locks(server: &Server) {
     for (connection, lock) in locks.iter().take(LISTED_MAX) {
         let verb = if lock.status == LockStatus::Waiting { "waits for" } else { "holds" };
         let name = &server.script().connections()[*connection];
-        say!("{INDENT}| {name} {verb} {}", lock.description().english());
+        say!("{INDENT}| {name} {verb} {}", lock.description());
     }
     if locks.len() > LISTED_MAX {
         say!("{INDENT}| and {} more", locks.len() - LISTED_MAX);

@@ -14,7 +14,7 @@ fn one_seed(protocol: &str, sites: &str) -> Table {
 }
 
 fn remarks(table: &Table) -> String {
-    table.remarks.iter().map(Phrase::english).collect()
+    table.remarks.iter().map(ToString::to_string).collect()
 }
 
 /// The lines of a layout, with the order of sites and the round trips drawn from `seed`.
@@ -112,9 +112,9 @@ fn a_near_standby_loses_a_write_wherever_the_primary_is() {
     let table = one_seed(ASYNCHRONOUS, ZONES);
     for (row, condition) in [(0, "if a leads"), (1, "if b leads")] {
         let Row { cells, narration, .. } = &table.rows[row];
-        assert_eq!(cells[1].text.english(), "1 lost");
+        assert_eq!(cells[1].text, "1 lost");
         assert_eq!(details(&cells[1]), [condition, "after lag or a broken link"]);
-        assert!(narration[1].english().ends_with("lags."), "{narration:?}");
+        assert!(narration[1].as_str().ends_with("lags."), "{narration:?}");
     }
     assert!(table.runs == 1 && remarks(&table).contains("a, b take turns to lead"));
 }
@@ -172,7 +172,7 @@ fn leaders_that_depose_each_other_are_not_two_primaries() {
 #[test]
 fn one_of_three_links_stalls_the_site_that_loses_the_leader() {
     let row = &one_seed(SLOW_RAFT, THREE).rows[6];
-    assert_eq!((row.fault, row.name.english().as_str()), ("link", "The link ie–ca is cut"));
+    assert_eq!((row.fault, row.name.as_str()), ("link", "The link ie–ca is cut"));
     let expected = ["not ie if ca leads", "not ca if ie leads", "no direct path to the leader"];
     assert_eq!(details(&row.cells[0]), expected);
 }
@@ -182,7 +182,7 @@ fn kafka_survives_the_loss_of_any_of_three_sites_but_not_of_two() {
     let sites = "site a n1 n2\nsite b n3\nsite c n4\nrtt a b 10\nrtt a c 30\nrtt b c 30";
     for row in &one_seed("written kafka", sites).rows[..3] {
         assert_eq!(answers(row)[..2], ["Yes", "None found"]);
-        let names_controller = row.narration[2].english().contains("the controller goes on");
+        let names_controller = row.narration[2].as_str().contains("the controller goes on");
         assert_eq!(names_controller, row.site == Some(0));
     }
     // A site of clients holds no member of a quorum.

@@ -1,10 +1,10 @@
 //! What a step did, as the worlds before and after it tell. This needs no source code.
 
 use language::trace::{Change, abridged};
+use stdx::Phrase;
 use stdx::meter::Meter;
-use stdx::worded;
 
-use super::views::{CodeChange, CodeEffect, CodeRule, CodeView};
+use super::views::{CodeChange, CodeEffect, CodeField, CodeRule, CodeView};
 use crate::model::action::{Action, ActionKind};
 use crate::model::ids::{NodeId, RuleSet};
 use crate::model::view::{Field, LOG_CELLS_MAX, NodeView};
@@ -35,14 +35,21 @@ pub(super) fn of(before: &World, action: Option<&Action>, after: &World) -> Code
         view.changes = differences(&log_entries(&views, None));
         views.each_ref().map(view_fields)
     });
-    view.fields =
-        new.iter().map(|it| Field { name: it.name.clone(), value: abridged(&it.value) }).collect();
+    view.fields = new
+        .iter()
+        .map(|it| CodeField {
+            name: it.name.to_string(),
+            label: it.name.clone(),
+            value: it.value.part(&abridged(it.value.as_str())),
+        })
+        .collect();
     view.changes.splice(0..0, differences(&[old, new]));
     for other in after.changed_others() {
         let mut fields = source_fields([before, after], other).unwrap_or_default();
         for all in &mut fields {
-            all.retain(|field| !field.name.starts_with("ghost."));
-            all.iter_mut().for_each(|field| field.name = format!("{other}.{}", field.name));
+            all.retain(|field| !field.name.as_str().starts_with("ghost."));
+            all.iter_mut()
+                .for_each(|field| field.name = Phrase::data(&format!("{other}.{}", field.name)));
         }
         view.changes.extend(differences(&fields));
     }
@@ -60,7 +67,7 @@ fn timer_changes(
     old.retain(|it| *action != ActionKind::Fire { node, timer: it.timer });
     let effect = |kind, info: &TimerInfo, detail| {
         let text = after.sheet().timers[usize::from(info.timer.0)].name.to_owned();
-        CodeEffect { kind, text, detail }
+        CodeEffect { kind, text: text.into(), detail }
     };
     let stopped = old.iter().filter(|old| new.iter().all(|new| new.timer != old.timer));
     let set = new.iter().filter(|new| !old.contains(new));
@@ -103,7 +110,10 @@ pub(super) fn has_changed(
 fn source_fields([before, after]: [&World; 2], node: NodeId) -> Option<[Vec<Field>; 2]> {
     let fields = |world: &World| {
         let all = world.source_fields(node)?.into_iter();
-        Some(all.map(|(name, value)| Field { name: name.to_string(), value }).collect())
+        Some(
+            all.map(|(name, value)| Field::new(Phrase::data(&name), Phrase::data(&value)))
+                .collect(),
+        )
     };
     Some([fields(before)?, fields(after)?])
 }
@@ -128,9 +138,9 @@ fn log_entries(views: &[NodeView; 2], title: Option<&str>) -> [Vec<Field>; 2] {
                 // Entries of two terms may have the same text.
                 let value = match cell.period {
                     0 => cell.text.clone(),
-                    period => worded!("{0} {1}", cell.text, format!("({period})")),
+                    period => Phrase::field(&cell.text, &format!("({period})")),
                 };
-                entries.push(Field { name: worded!("{0} {1}", log.title, cell.index), value });
+                entries.push(Field { name: Phrase::field(&log.title, &cell.index), value });
             }
         }
         entries
@@ -138,7 +148,17 @@ fn log_entries(views: &[NodeView; 2], title: Option<&str>) -> [Vec<Field>; 2] {
 }
 
 fn value_of<'a>(fields: &'a [Field], name: &str) -> Option<&'a str> {
-    fields.iter().find(|field| field.name == name).map(|field| &*field.value)
+    fields.iter().find(|field| field.name == name).map(|field| field.value.as_str())
+}
+
+fn change(name: &Phrase, old: &Phrase, new: &Phrase) -> CodeChange {
+    let shown = Change::new(name.as_str(), old.as_str(), new.as_str());
+    CodeChange {
+        name: name.to_string(),
+        label: name.clone(),
+        old: old.part(&shown.old),
+        new: new.part(&shown.new),
+    }
 }
 
 /// A client's key may have the name of a field, so each old field is paired with one new field only.
@@ -146,11 +166,12 @@ fn differences([old, new]: &[Vec<Field>; 2]) -> Vec<CodeChange> {
     let (mut unpaired, mut changes) = (old.iter().collect::<Vec<_>>(), Vec::new());
     for field in new {
         let index = unpaired.iter().position(|it| it.name == field.name);
-        let former = index.map_or("", |index| &unpaired.remove(index).value);
-        if former != field.value {
-            changes.push(Change::new(&field.name, former, &field.value));
+        let old = index.map_or_else(Phrase::default, |index| unpaired.remove(index).value.clone());
+        if old != field.value {
+            changes.push(change(&field.name, &old, &field.value));
         }
     }
-    changes.extend(unpaired.iter().map(|gone| Change::new(&gone.name, &gone.value, "")));
-    changes.into_iter().map(CodeChange::of).collect()
+    let gone = |it: &Field| change(&it.name, &it.value, &Phrase::default());
+    changes.extend(unpaired.into_iter().map(gone));
+    changes
 }

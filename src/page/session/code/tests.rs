@@ -93,7 +93,7 @@ fn starts_actions_restarts_and_failures_have_traces() {
         json!(focused(&restart).changes),
         json!([{"name": "starts", "old": "1", "new": "2"}])
     );
-    assert_eq!(focused(&fail).error.as_deref(), Some("too many"));
+    assert_eq!(focused(&fail).error.as_ref().map(stdx::Phrase::as_str), Some("too many"));
     assert!(fail.changes.is_empty() && fail.effects.is_empty());
 }
 
@@ -215,7 +215,7 @@ fn traced_steps_are_the_real_ones_in_every_built_in_scenario() {
                 for change in summary::of(&before, action.as_ref(), world).changes {
                     let mut writes = trace.lines.iter().flat_map(|line| &line.changes);
                     let is_it = |it: &language::trace::Change| {
-                        *it.name == change.name && (it.new == change.new || it.new.contains('…'))
+                        change.name == *it.name && (change.new == it.new || it.new.contains('…'))
                     };
                     assert!(writes.any(is_it), "{place}: {change:?}");
                 }

@@ -2,6 +2,7 @@
 
 use language::trace::{Change, Condition, Line, LineEffect, Trace, Variable};
 use serde::Serialize;
+use stdx::Phrase;
 
 use crate::model::ids::{ClientId, NodeId};
 use crate::model::view::Field;
@@ -28,7 +29,7 @@ pub(crate) struct CodeView {
     pub node: Option<u16>,
     pub rules: Vec<CodeRule>,
     pub changes: Vec<CodeChange>,
-    pub fields: Vec<Field>,
+    pub fields: Vec<CodeField>,
     pub effects: Vec<CodeEffect>,
 }
 
@@ -111,7 +112,7 @@ pub(crate) struct CodeLine {
     pub rules: Vec<CodeRule>,
     pub changes: Vec<CodeChange>,
     pub effects: Vec<CodeEffect>,
-    pub error: Option<String>,
+    pub error: Option<Phrase>,
 }
 
 /// A condition. Columns count code points from one, and the end is exclusive.
@@ -137,14 +138,29 @@ pub(crate) struct CodeRule {
     pub on: bool,
 }
 
+/// A field of the node after the step.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct CodeField {
+    /// As the page asks for the step that changed it.
+    pub name: String,
+    /// The name as it is shown.
+    pub label: Phrase,
+    pub value: Phrase,
+}
+
 /// A field with another value, which is empty where the field does not exist.
 #[derive(Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct CodeChange {
+    /// As the page asks for the step that changed it.
     pub name: String,
-    pub old: String,
-    pub new: String,
+    /// The name as it is shown.
+    pub label: Phrase,
+    pub old: Phrase,
+    pub new: Phrase,
 }
 
 /// An effect, a choice or a printed text.
@@ -158,7 +174,7 @@ pub(crate) struct CodeEffect {
             | "set-timer" | "stop-timer" | "choice" | "print""#)
     )]
     pub kind: &'static str,
-    pub text: String,
+    pub text: Phrase,
     /// The receiver, the timer's duration, or the options.
     pub detail: Option<String>,
 }
@@ -178,7 +194,7 @@ impl CodeTrace {
 
 impl CodeLine {
     fn of(line: Line, sheet: &Sheet) -> Self {
-        let field = |(name, value): Variable| Field { name: name.to_string(), value };
+        let field = |(name, value): Variable| Field::new(Phrase::data(&name), Phrase::data(&value));
         let condition = |it: Condition| CodeCondition {
             line: it.start.line,
             column: it.start.column,
@@ -216,7 +232,8 @@ impl CodeRule {
 
 impl CodeChange {
     pub(super) fn of(change: Change) -> Self {
-        CodeChange { name: change.name.to_string(), old: change.old, new: change.new }
+        let [label, old, new] = [&*change.name, &change.old, &change.new].map(Phrase::data);
+        CodeChange { name: change.name.to_string(), label, old, new }
     }
 }
 
@@ -224,6 +241,6 @@ impl CodeEffect {
     pub(super) fn of(effect: &LineEffect) -> Self {
         let client = effect.client.and_then(|client| u8::try_from(client).ok());
         let detail = client.map(|it| ClientId(it).to_string()).or_else(|| effect.detail.clone());
-        CodeEffect { kind: effect.kind, text: effect.text.clone(), detail }
+        CodeEffect { kind: effect.kind, text: Phrase::data(&effect.text), detail }
     }
 }

@@ -91,7 +91,7 @@ fn target(callout: &Callout, world: &World, picture: &Picture) -> Digest {
     for tile in picture.tiles.iter().filter(|tile| tile.node == callout.node) {
         for entry in tile.entries() {
             if index.is_none_or(|index| (entry.first..=entry.last).contains(&index)) {
-                digest.cell(&entry.text, &entry.note, entry.colour, entry.state);
+                digest.cell(entry.text.as_str(), entry.note.as_str(), entry.colour, entry.state);
             }
         }
         if index.is_none() {
@@ -108,7 +108,7 @@ fn target(callout: &Callout, world: &World, picture: &Picture) -> Digest {
         let view = world.node_view(id);
         digest.text(view.role);
         for field in [&view.durable, &view.data].into_iter().flatten() {
-            digest.text(&field.value);
+            digest.text(field.value.as_str());
         }
     }
     digest
@@ -138,17 +138,17 @@ impl Digest {
 
     /// Adds a tile without its log.
     fn card(&mut self, tile: &Tile) {
-        self.text(tile.status.first().map_or("", |text| text));
+        self.text(tile.status.first().map_or("", |text| text.as_str()));
         match &tile.chip {
             Chip::None => self.number(0),
             Chip::Period { period } => self.number(*period),
-            Chip::Text { texts, .. } => self.text(&texts[0]),
+            Chip::Text { texts, .. } => self.text(texts[0].as_str()),
         };
         for part in &tile.parts {
             match part {
                 Part::Table(table) => {
                     for row in &table.rows {
-                        self.cell(&row.text, &row.note, row.colour, row.state);
+                        self.cell(row.text.as_str(), row.note.as_str(), row.colour, row.state);
                     }
                 }
                 Part::Track(track) => {

@@ -129,7 +129,7 @@ fn of_two_candidates_in_one_term_the_first_has_won_the_race() {
         figure.parts.into_iter().find_map(race).unwrap()
     };
     let first = race(figure_at(&mut session, 1));
-    assert!(first.name.starts_with("Why"), "{first:?}");
+    assert!(first.name.as_str().starts_with("Why"), "{first:?}");
     let later = race(figure_at(&mut session, 8));
     let candidates = session.nodes().iter().filter(|it| it.view.role == "candidate").count();
     assert!(candidates > 1, "{candidates} candidates");

@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use crate::model::ids::NodeId;
 use crate::model::picture::{CellState, Chip, NodePicture, Part, Picture, Tile, shorter};
-use crate::model::text::Excerpt;
 use crate::model::view::Shape;
 use crate::protocol::Opaque;
 use crate::protocol::observation::Observed;
 use crate::world::World;
+use stdx::Phrase;
 
 /// The defaults of a node's tiles. A view is costly, so they are kept until the node's state changes.
 #[derive(Default)]
@@ -50,16 +50,17 @@ pub(super) fn resolve(picture: &mut Picture, world: &World, defaults: &mut Vec<T
         tile.is_candidate = is_running
             && tile.leads.is_none()
             && matches!(own.shape, Shape::Dashed | Shape::Dotted);
-        let activity = tile.activity.as_deref().unwrap_or(&own.picture.activity);
+        let activity = tile.activity.as_ref().unwrap_or(&own.picture.activity);
         // The role of a node in several tiers does not describe each of its tiles.
-        let has_role = !twins.contains(&tile.node) && tile.activity.as_deref() != Some("");
-        let name = picture.names.get(usize::from(tile.node)).map_or("", String::as_str);
-        let activity = without_role(activity, name);
+        let has_role =
+            !twins.contains(&tile.node) && !tile.activity.as_ref().is_some_and(Phrase::is_empty);
+        let name = picture.names.get(usize::from(tile.node)).map_or("", Phrase::as_str);
+        let activity = activity.part(without_role(activity.as_str(), name));
         if !activity.is_empty() {
-            tile.status.insert(0, activity.to_owned());
+            tile.status.insert(0, activity.clone());
         }
-        if has_role && !without_role(own.role, name).is_empty() && own.role != activity {
-            tile.status.push(own.role.to_owned());
+        if has_role && !without_role(own.role, name).is_empty() && activity != own.role {
+            tile.status.push(own.role.into());
         }
         match &mut tile.chip {
             Chip::Period { .. } if world.sheet().period.is_empty() => tile.chip = Chip::None,
@@ -120,9 +121,9 @@ fn complete(parts: &mut [Part], owner: &str) {
                     let suffix = if entry.state == CellState::Gone { ".gone" } else { "" };
                     entry.id = format!("{}.{}{suffix}", log.id, entry.first);
                     if !entry.note.is_empty() {
-                        entry.note_lines = shorter::pieces(&entry.note)
+                        entry.note_lines = shorter::pieces(entry.note.as_str())
                             .into_iter()
-                            .map(|it| Excerpt::new(it, &entry.note))
+                            .map(|it| entry.note.excerpt(it))
                             .collect();
                     }
                 }

@@ -6,11 +6,10 @@ use crate::model::picture::{
     Arrangement, CellState, Entry, Label, MessageStyle, Part, Picture, Priority, Tile, Trace,
     TraceKind, shorter,
 };
-use crate::model::text::Excerpt;
 use crate::protocol::observation::Observed;
 use crate::timeline::Timeline;
 use crate::world::World;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// The most messages whose labels are shortened. More labels have no space beside rows.
 const SHORTENED_MAX: usize = 12;
@@ -63,9 +62,9 @@ impl Past<'_> {
 }
 
 /// A client shows only its latest request, which a bare answer to an earlier one would seem to confirm.
-fn late_answer(world: &World, id: MessageId) -> Option<String> {
+fn late_answer(world: &World, id: MessageId) -> Option<Phrase> {
     let label = world.answers_earlier_request(id).then(|| world.message_label(id))??;
-    Some(worded!("earlier request: {0}", label.short))
+    Some(phrase!("earlier request: {0}", label.short))
 }
 
 fn add_messages(picture: &mut Picture, world: &World) {
@@ -85,9 +84,9 @@ fn add_messages(picture: &mut Picture, world: &World) {
             && let Some(label) = world.message_label(message.id)
         {
             budget -= 1;
-            style.entry = named_entry(&label.short, &picture.tiles, from.0, to.0);
+            style.entry = named_entry(label.short.as_str(), &picture.tiles, from.0, to.0);
             if let Some(text) = shorter::of_label(&label.short) {
-                style.shorter = vec![Excerpt::new(&text, &label.short)];
+                style.shorter = vec![label.short.excerpt(text.as_str())];
                 style.text = label.short;
             }
         }
@@ -129,7 +128,7 @@ fn complete_traces(picture: &mut Picture, world: &World, past: &Past<'_>) {
         trace.step = picture.kinds.get(usize::from(kind)).and_then(|style| style.step);
         trace.entry = named_entry(trace.label.text(), &picture.tiles, trace.from, trace.to);
         if picture.arrangement == Arrangement::Rows {
-            trace.label.texts.extend(shorter::of_label(trace.label.text()));
+            trace.label.texts.extend(trace.label.texts.first().and_then(shorter::of_label));
         }
     }
 }
@@ -138,7 +137,7 @@ fn complete_clients(picture: &mut Picture, world: &World, past: &Past<'_>) {
     for (_, record) in world.history().latest_records() {
         let client = picture.client(record.client.0);
         if !client.request.is_empty() {
-            client.request.push(record.operation.brief());
+            client.request.push(record.operation.brief().to_string());
         }
         let answer =
             record.completion.as_ref().map(|it| it.outcome.to_string()).unwrap_or_default();
@@ -176,12 +175,11 @@ fn named_entry(label: &str, tiles: &[Tile], from: u16, to: u16) -> Option<u64> {
     let [own, theirs] = [from, to].map(|node| tiles[usize::from(node)].entries());
     let twin =
         |entry: &Entry| theirs.iter().find(|it| it.first == entry.first && it.text == entry.text);
-    let by_text = |entry: &Entry| label.split([' ', '“', '”']).any(|word| word == entry.text);
+    let by_text = |entry: &Entry| label.split([' ', '“', '”']).any(|word| entry.text == word);
     let by_note = |entry: &Entry| {
-        entry
-            .note_lines
-            .iter()
-            .any(|id| id.text.bytes().any(|it| it.is_ascii_digit()) && label.contains(&*id.text))
+        entry.note_lines.iter().any(|id| {
+            id.as_str().bytes().any(|it| it.is_ascii_digit()) && label.contains(id.as_str())
+        })
     };
     let is_news = |entry: &Entry| {
         twin(entry).is_none_or(|it| ![entry.state, CellState::Gone].contains(&it.state))

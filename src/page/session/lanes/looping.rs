@@ -8,14 +8,14 @@ use crate::model::picture::{Cell, CellState};
 use crate::world::World;
 use crate::world::bounds::ACTION_WORK_MAX;
 use stdx::meter::Meter;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// The slot of the bars. The one before it has a node's role.
 const SLOT: u64 = 1;
 
 pub(super) struct Looping {
     /// For each node, the name of the first field that changes in the loop.
-    names: Vec<Option<String>>,
+    names: Vec<Option<Phrase>>,
     /// For each kind of message, whether its handler has alternatives. One without answers all alike.
     may_refuse: Vec<bool>,
 }
@@ -54,7 +54,7 @@ impl Looping {
         let words = |world: &World| {
             let view = fault(world, id).is_empty().then(|| world.node_in_words(id))?;
             let field = fields(&view).find(|field| Some(&field.name) == name)?;
-            Some(worded!("{0} = {1}", field.name, field.value))
+            Some(phrase!("{0} = {1}", field.name, field.value))
         };
         let now = words(world);
         if now != before.and_then(words) {
@@ -72,7 +72,7 @@ impl Looping {
         let is_silent = event.sent.is_empty();
         if (is_silent || may_refuse) && before.is_some_and(is_as) {
             let text = if is_silent { "ignored" } else { "no change" };
-            let cell = Cell::new(text.to_owned(), 0, CellState::Gone);
+            let cell = Cell::new(text.into(), 0, CellState::Gone);
             event.marks.push(LaneMark::new(LaneMarkKind::Stamp, id.0, 0, cell));
         }
     }

@@ -21,7 +21,7 @@ fn marks(events: &[LaneEvent], kind: Kind, node: u16) -> Vec<&LaneMark> {
 }
 
 fn texts(events: &[LaneEvent], kind: Kind, node: u16) -> Vec<&str> {
-    marks(events, kind, node).iter().map(|mark| &*mark.cell.text).collect()
+    marks(events, kind, node).iter().map(|mark| mark.cell.text.as_str()).collect()
 }
 
 #[test]
@@ -69,7 +69,7 @@ fn a_snapshot_that_misses_a_coin_is_marked() {
     let events = Session::from_text(text).unwrap().lanes(64, 0, 0).events;
     let sum = marks(&events, Kind::Sum, 0).pop().unwrap();
     assert_eq!(
-        (sum.numbers[0], sum.cell.state, &*sum.cell.text),
+        (sum.numbers[0], sum.cell.state, sum.cell.text.as_str()),
         (29, CellState::Bad, "expected 30")
     );
 }
@@ -107,7 +107,10 @@ fn a_quorum_keeps_the_voters_that_its_node_forgets_and_never_counts_a_lie() {
                 *marks(&events, Kind::Tally, node).iter().rfind(|it| it.slot == phase).unwrap();
             let mut voters = last.numbers.clone();
             voters.sort_unstable();
-            assert_eq!((&*last.cell.text, voters, last.cell.to), (outcome, vec![0, 1, 2], 3));
+            assert_eq!(
+                (last.cell.text.as_str(), voters, last.cell.to),
+                (outcome, vec![0, 1, 2], 3)
+            );
         }
     }
     assert!(marks(&events, Kind::Tally, 3).is_empty());
@@ -123,7 +126,7 @@ fn last_tally(source: &str, steps: &[&str], phase: u64) -> (String, Vec<u64>) {
     let last = *marks(&events, Kind::Tally, 1).iter().rfind(|it| it.slot == phase).unwrap();
     let mut voters = last.numbers.clone();
     voters.sort_unstable();
-    (last.cell.text.clone(), voters)
+    (last.cell.text.to_string(), voters)
 }
 
 #[test]

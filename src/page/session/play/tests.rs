@@ -157,7 +157,7 @@ fn a_manual_run_continues_with_the_oldest_message_and_then_by_time() {
         at_end("protocol raft\nnodes 3\npace manual\nwithout pre-vote\ntimeout n1 election\n");
     assert!(!session.timeline.forward());
     session.timeline.set_continuing(true);
-    assert!(session.next().unwrap().text.starts_with("deliver n1->n2 RequestVote"));
+    assert!(session.next().unwrap().text.as_str().starts_with("deliver n1->n2 RequestVote"));
     while !session.messages().is_empty() {
         assert!(session.timeline.forward());
     }

@@ -9,6 +9,7 @@ use crate::scenario::run::{StepError, Unfolding};
 use crate::scenario::{Pace, Scenario, Step};
 use crate::timeline::Timeline;
 use crate::world::{Config, LinkConditions, World};
+use stdx::Say;
 use stdx::sorted_map::SortedMap;
 
 /// The most work of one replay while the page waits. Later steps stay as they are, and are checked when the
@@ -185,7 +186,7 @@ impl<'a> Change<'a> {
 
 fn start_of(scenario: &Scenario) -> Result<World, SessionError> {
     let timeline = Timeline::begin(Scenario { steps: Vec::new(), open_at: 0, ..scenario.clone() });
-    Ok(timeline.map_err(|error| SessionError::text(error.to_string()))?.world().clone())
+    Ok(timeline.map_err(|error| SessionError::text(error.said()))?.world().clone())
 }
 
 /// Returns false if the work ran out first.

@@ -7,30 +7,30 @@ use crate::page::session::{Session, SessionError};
 use crate::scenario::line_reader::{Line, endpoint};
 use crate::scenario::{Scenario, Step, default_network, sites, text};
 use crate::world::bounds::SPAN_MS_MAX;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// The mean round trip of the default network, which the default timeouts of all protocols suit.
 const ROUND_TRIP_MS: u32 = 40;
 const NAMES: [&str; 4] = ["east", "west", "north", "south"];
 
-fn number(word: &str, what: &'static str, low: u64, high: u64) -> Result<u64, String> {
+fn number(word: &str, what: &'static str, low: u64, high: u64) -> Result<u64, Phrase> {
     let mut line = Line::new(1, word);
     let parsed = line.number(what, low, high).and_then(|value| line.end().map(|()| value));
     parsed.map_err(|error| error.message)
 }
 
 impl Change<'_> {
-    fn site(&self, index: &str) -> Result<usize, String> {
+    fn site(&self, index: &str) -> Result<usize, Phrase> {
         let index = index.parse().ok().filter(|it| *it < self.sites.len());
-        index.ok_or_else(|| worded!("expected {0}", "a site"))
+        index.ok_or_else(|| phrase!("expected {0}", "a site"))
     }
 
-    fn member(&self, name: &str) -> Result<Endpoint, String> {
+    fn member(&self, name: &str) -> Result<Endpoint, Phrase> {
         let member = endpoint(name).filter(|it| self.members.contains(*it));
-        member.ok_or_else(|| worded!("expected {0}", "a node such as n1 or a client such as A"))
+        member.ok_or_else(|| phrase!("expected {0}", "a node such as n1 or a client such as A"))
     }
 
-    fn apply(&mut self, edit: &str, value: &str) -> Result<(), String> {
+    fn apply(&mut self, edit: &str, value: &str) -> Result<(), Phrase> {
         let (first, rest) = value.split_once(' ').unwrap_or((value, ""));
         let nodes = self.members.nodes().into();
         let clients = self.members.without(nodes);
@@ -65,21 +65,21 @@ impl Change<'_> {
             }
             "nodes" => self.resize_nodes(value, None)?,
             "clients" => self.resize_clients(value, None)?,
-            _ => return Err(worded!("there is no action “{0}”", edit)),
+            _ => return Err(phrase!("there is no action “{0}”", edit)),
         }
         self.check_node_count(self.members.nodes().len().into())
     }
 
-    fn check_node_count(&self, count: u64) -> Result<(), String> {
+    fn check_node_count(&self, count: u64) -> Result<(), Phrase> {
         let sheet = self.old.sheet();
         let (low, high) = sheet.nodes_range;
         if (low.into()..=high.into()).contains(&count) {
             return Ok(());
         }
-        Err(worded!("{0} takes {1} to {2|node|nodes}, here are {3}", sheet.title, low, high, count))
+        Err(phrase!("{0} takes {1} to {2|node|nodes}, here are {3}", sheet.title, low, high, count))
     }
 
-    fn resize_nodes(&mut self, count: &str, site: Option<usize>) -> Result<(), String> {
+    fn resize_nodes(&mut self, count: &str, site: Option<usize>) -> Result<(), Phrase> {
         let count = number(count, "a number of nodes", 0, u16::MAX.into())?;
         self.check_node_count(count)?;
         self.replace(
@@ -90,7 +90,7 @@ impl Change<'_> {
         Ok(())
     }
 
-    fn resize_clients(&mut self, count: &str, site: Option<usize>) -> Result<(), String> {
+    fn resize_clients(&mut self, count: &str, site: Option<usize>) -> Result<(), Phrase> {
         let count = number(count, "a number of clients", 0, CLIENTS_MAX.into())? as u8;
         let wanted = (0..count).map(|id| Endpoint::Client(ClientId(id))).collect();
         self.replace(self.members.without(self.members.nodes().into()), wanted, site);
@@ -114,10 +114,10 @@ impl Change<'_> {
     }
 
     /// The new site is as far from all others as the two most distant sites are from each other.
-    fn add_site(&mut self) -> Result<(), String> {
+    fn add_site(&mut self) -> Result<(), Phrase> {
         let sites = &mut self.sites.0;
         if sites.len() >= SITES_MAX.into() {
-            return Err(worded!("a scenario has at most {0} sites", SITES_MAX));
+            return Err(phrase!("a scenario has at most {0} sites", SITES_MAX));
         }
         let numbered = (sites.len() + 1..).map(|number| format!("site-{number}"));
         let compass = NAMES.iter().skip(sites.len()).map(|name| (*name).to_owned());
@@ -146,7 +146,7 @@ impl Change<'_> {
         self.removed_site = Some(index);
     }
 
-    fn rename(&mut self, index: usize, typed: &str) -> Result<(), String> {
+    fn rename(&mut self, index: usize, typed: &str) -> Result<(), Phrase> {
         let word = typed.split_whitespace().collect::<Vec<_>>().join("-");
         let mut others = self.sites.clone();
         others.0.remove(index);
@@ -184,7 +184,7 @@ impl Session {
         let mut change = Change::of(&old);
         change.apply(edit, value).map_err(SessionError::text)?;
         let mut new = Scenario { config: change.config(), open_at: 0, ..old.clone() };
-        if !new.config.sites.is_empty() != !old.config.sites.is_empty() {
+        if new.config.sites.is_empty() != old.config.sites.is_empty() {
             let (usual, own) = (default_network(&new.config), &mut new.config.network);
             (own.delay_min_ms, own.delay_max_ms) = (usual.delay_min_ms, usual.delay_max_ms);
         }

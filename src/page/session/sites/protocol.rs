@@ -38,25 +38,6 @@ fn shared_settings(old: &Scenario, new: &Scenario) -> Option<Vec<u32>> {
     new.entry().refuses(new.config.nodes, &values).is_none().then_some(values)
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn sites_and_their_failures_stay_and_foreign_steps_go() {
-        let sites = "site east n1 n2 A\nsite west n3\nrtt east west 70\n";
-        let parse =
-            |header, steps| text::parse(&format!("protocol {header}\n{sites}\n{steps}")).unwrap();
-        let old =
-            parse("raft\nset heartbeat 70", "timeout n1 election\nnote n1 asks.\nfail east\n");
-        assert_eq!(replaced(&old, "abd").unwrap(), parse("abd", "fail east\n"));
-        let expected = parse("multi_paxos\nset heartbeat 70", "fail east\n");
-        assert_eq!(replaced(&old, "multi_paxos").unwrap(), expected);
-        let single = text::parse("protocol raft\nsite east n1\n").unwrap();
-        assert!(replaced(&single, "two_phase_commit").is_err());
-    }
-}
-
 /// Copies the parts of a header that belong to no protocol.
 fn take_cluster(new: &mut Scenario, scenario: &Scenario) {
     let config = &scenario.config;
@@ -94,5 +75,24 @@ fn is_foreign(step: &Step, sheet: &Sheet) -> bool {
             _ => false,
         },
         _ => false,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn sites_and_their_failures_stay_and_foreign_steps_go() {
+        let sites = "site east n1 n2 A\nsite west n3\nrtt east west 70\n";
+        let parse =
+            |header, steps| text::parse(&format!("protocol {header}\n{sites}\n{steps}")).unwrap();
+        let old =
+            parse("raft\nset heartbeat 70", "timeout n1 election\nnote n1 asks.\nfail east\n");
+        assert_eq!(replaced(&old, "abd").unwrap(), parse("abd", "fail east\n"));
+        let expected = parse("multi_paxos\nset heartbeat 70", "fail east\n");
+        assert_eq!(replaced(&old, "multi_paxos").unwrap(), expected);
+        let single = text::parse("protocol raft\nsite east n1\n").unwrap();
+        assert!(replaced(&single, "two_phase_commit").is_err());
     }
 }

@@ -148,6 +148,6 @@ fn a_wrong_edit_says_what_was_expected() {
         ("nodes", "0", "Raft takes"),
     ] {
         let error = ended(TWO, "").with_setup(field, value).unwrap_err();
-        assert!(error.message.contains(part), "{field} {value}: {error}");
+        assert!(error.message.as_str().contains(part), "{field} {value}: {error}");
     }
 }

@@ -12,7 +12,7 @@ use std::sync::Arc;
 use sql::{Access, Isolation, Outcomes, Refusal, Run, Server, row_text};
 use stdx::{Phrase, phrase};
 
-use self::view::{LevelChip, Offer, SessionsView, StatementRow, TableRows, Text, Wait};
+use self::view::{LevelChip, Offer, SessionsView, StatementRow, TableRows, Wait};
 use super::Session;
 use crate::protocol::observation::Observed;
 use crate::protocol::seen;
@@ -115,9 +115,9 @@ impl Branch {
         let (database, isolation) = LEVELS[level];
         LevelChip {
             family: database.to_string(),
-            name: Text(isolation_name(isolation)),
-            label: Text(label),
-            details: Text(details),
+            name: isolation_name(isolation),
+            label,
+            details,
             mood,
             is_chosen,
             run: run.ok().map(|run| opener(level, run)),
@@ -137,9 +137,9 @@ fn next_outcome(level: usize, outcomes: &Outcomes, present: &Run) -> Option<Offe
         }
     };
     Some(Offer {
-        text: Text(text),
+        text,
         mood: view::Mood::Neutral,
-        button: Text(phrase!("Show the next")),
+        button: phrase!("Show the next"),
         run: Some(opener(level, all[(index + 1) % all.len()])),
     })
 }
@@ -156,9 +156,9 @@ fn rows_of(present: &Run, whole: &Run, entries: Vec<sql::Entry>) -> Vec<Statemen
             connection: step.connection,
             text: statement.text().to_owned(),
             line: statement.line(),
-            scan: Text(scan_of(whole.server(), step.statement)),
+            scan: scan_of(whole.server(), step.statement),
             mood: entry.as_ref().map_or(view::Mood::Neutral, |it| it.mood.into()),
-            result: entry.map(|it| Text(it.result)),
+            result: entry.map(|it| it.result),
             is_next: present.next_statement(step.connection) == Some(step.statement),
         }
     };
@@ -169,11 +169,7 @@ fn waits_of(server: &Server) -> Vec<Wait> {
     let connections = 0..server.script().connections().len();
     let waits = connections.flat_map(|from| {
         let label = server.awaited_lock(from).map(|lock| lock.request()).unwrap_or_default();
-        server.blockers(from).into_iter().map(move |to| Wait {
-            from,
-            to,
-            label: Text(label.clone()),
-        })
+        server.blockers(from).into_iter().map(move |to| Wait { from, to, label: label.clone() })
     });
     waits.collect()
 }
@@ -220,7 +216,7 @@ impl Session {
             is_deadlock: transcript.deadlock.is_some(),
             tables: tables_of(present.server()),
             is_serial: verdict.as_ref().is_none_or(|it| it.facts.serial != sql::Serial::Impossible),
-            verdict: verdict.map(|it| Text(it.sentence)),
+            verdict: verdict.map(|it| it.sentence),
             outcomes: outcomes.clone(),
             decisive_step: decisive_step(whole) + choices,
             rows: rows_of(&present, whole, transcript.entries),

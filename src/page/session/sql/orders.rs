@@ -3,7 +3,7 @@
 use sql::{Run, Serial};
 use stdx::{Phrase, phrase};
 
-use super::view::{Mood, Offer, Text};
+use super::view::{Mood, Offer};
 use super::{Cache, Session, opener};
 use crate::explore::sql_orders::{OrderSearch, Tally};
 use crate::page::session::SessionError;
@@ -37,7 +37,7 @@ impl Session {
     /// Advances the search for all orders of a run of SQL; `None` until it has ended.
     pub(crate) fn orders(&mut self) -> Result<Option<Offer>, SessionError> {
         let Some(Cache { branch: Some(branch), orders }) = self.sql_cache() else {
-            return Err(SessionError::request("the run has no SQL".to_owned()));
+            return Err(SessionError::request("the run has no SQL".into()));
         };
         let begun = || Progress::Running(Box::new(OrderSearch::new(branch.whole.start())));
         let progress = orders.get_or_insert_with(begun);
@@ -54,7 +54,7 @@ impl Session {
             (_, true) => Mood::Good,
             _ => Mood::Neutral,
         };
-        let (text, button) = (Text(tally.summary()), Text(button.unwrap_or_default()));
+        let (text, button) = (tally.summary(), button.unwrap_or_default());
         Ok(Some(Offer { text, mood, button, run: run.map(|run| opener(branch.key.0, run)) }))
     }
 }

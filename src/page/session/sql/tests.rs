@@ -22,11 +22,11 @@ fn orders(session: &mut Session) -> Offer {
 }
 
 fn labels(view: &SessionsView) -> Vec<String> {
-    view.levels.iter().map(|level| level.label.0.english()).collect()
+    view.levels.iter().map(|level| level.label.to_string()).collect()
 }
 
 fn results(view: &SessionsView) -> Vec<String> {
-    view.rows.iter().filter_map(|row| Some(row.result.as_ref()?.0.english())).collect()
+    view.rows.iter().filter_map(|row| Some(row.result.as_ref()?.to_string())).collect()
 }
 
 #[test]
@@ -40,7 +40,7 @@ fn a_deadlock_shows_all_levels_and_the_locks_before_the_rollback() {
         view.lines[0].keys.iter().flatten().collect::<Vec<_>>(),
         ["10", "20", "24", "27", "30"]
     );
-    let waits = Vec::from_iter(view.waits.iter().map(|it| (it.from, it.to, it.label.0.english())));
+    let waits = Vec::from_iter(view.waits.iter().map(|it| (it.from, it.to, it.label.to_string())));
     assert_eq!(waits, [(0, 1, "insert 24".to_owned()), (1, 0, "insert 27".to_owned())]);
     assert_eq!((view.is_deadlock, view.rows.len(), view.decisive_step), (true, 6, 4));
 }
@@ -49,11 +49,11 @@ fn a_deadlock_shows_all_levels_and_the_locks_before_the_rollback() {
 fn each_offer_opens_the_run_that_it_names() {
     let mut session = usual();
     let (view, all) = (session.sessions().unwrap(), orders(&mut session));
-    assert_eq!(all.text.0.english(), "12 of 20 orders deadlock");
+    assert_eq!(all.text, "12 of 20 orders deadlock");
     assert_eq!(labels(&offered(&session, &all.run).sessions().unwrap())[4], "both commit");
     let other = offered(&session, &view.outcomes.unwrap().run).sessions().unwrap();
     assert!(results(&other)[2].contains("error 1213"));
-    assert_eq!(other.outcomes.unwrap().text.0.english(), "The server may choose: outcome 2 of 2");
+    assert_eq!(other.outcomes.unwrap().text, "The server may choose: outcome 2 of 2");
     let serializable = offered(&session, &view.levels[2].run).sessions().unwrap();
     assert!(serializable.levels[2].is_chosen && results(&serializable)[5].contains("error 40001"));
 }
@@ -97,10 +97,10 @@ fn each_cell_of_the_table_opens_its_run_at_its_level_and_its_end() {
             opened.timeline.seek(crate::timeline::BranchId(0), opened.timeline.scenario().open_at);
             let view = opened.sessions().unwrap();
             let chosen = view.levels.iter().find(|it| it.is_chosen).unwrap();
-            assert_eq!((&chosen.family, &chosen.name.0), (&level.family, &level.name.0));
+            assert_eq!((&chosen.family, &chosen.name), (&level.family, &level.name));
             assert!(view.verdict.is_some(), "{}", cell.run);
             assert!(cell.sign == "✓" || !view.is_serial, "{}", cell.run);
-            assert!(cell.sign != "✗" || chosen.label.0.english() == name, "{}", cell.run);
+            assert!(cell.sign != "✗" || chosen.label == name, "{}", cell.run);
         }
     }
 }
@@ -122,5 +122,5 @@ T1: SELECT id INTO @id FROM t;
 T2: INSERT INTO t VALUES (2);";
     let view = Session::from_text(text).unwrap().sessions().unwrap();
     let chosen = view.levels.iter().find(|it| it.is_chosen).unwrap();
-    assert_eq!(chosen.label.0.english(), "refuses line 3");
+    assert_eq!(chosen.label, "refuses line 3");
 }

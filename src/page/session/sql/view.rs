@@ -4,7 +4,6 @@ use serde::Serialize;
 use sql::{Extent, LockMode};
 use stdx::Phrase;
 
-use crate::model::text;
 use crate::page::session::versions::levels::AnomalyCell;
 
 /// Derives what all types of the view need.
@@ -16,15 +15,6 @@ macro_rules! view_types {
         $item
     )*};
 }
-
-/// A text that the page translates.
-#[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub(crate) struct Text(
-    #[serde(serialize_with = "text::phrase")]
-    #[cfg_attr(test, ts(as = "String"))]
-    pub Phrase,
-);
 
 view_types! {
     /// One step of a run of SQL.
@@ -40,7 +30,7 @@ view_types! {
         pub is_deadlock: bool,
         pub tables: Vec<TableRows>,
         /// After the last step, the comparison with the serial orders.
-        pub verdict: Option<Text>,
+        pub verdict: Option<Phrase>,
         /// False if `verdict` says that no serial order gives the result.
         pub is_serial: bool,
         /// Present if the server has a choice.
@@ -53,9 +43,9 @@ view_types! {
     pub(crate) struct LevelChip {
         /// The database.
         pub family: String,
-        pub name: Text,
-        pub label: Text,
-        pub details: Text,
+        pub name: Phrase,
+        pub label: Phrase,
+        pub details: Phrase,
         pub mood: Mood,
         pub is_chosen: bool,
         /// A value for the setup field `steps`; absent if the level cannot run the script.
@@ -71,9 +61,9 @@ view_types! {
 
     /// A fact, with a button that opens another run.
     pub(crate) struct Offer {
-        pub text: Text,
+        pub text: Phrase,
         pub mood: Mood,
-        pub button: Text,
+        pub button: Phrase,
         /// A value for the setup field `steps`; absent if there is no run to offer.
         pub run: Option<String>,
     }
@@ -84,9 +74,9 @@ view_types! {
         /// In the SQL text, from 1.
         pub line: u32,
         /// The index or scan that the model assumes; empty for a statement that searches no rows.
-        pub scan: Text,
+        pub scan: Phrase,
         /// Absent until the statement is sent.
-        pub result: Option<Text>,
+        pub result: Option<Phrase>,
         pub mood: Mood,
         /// True for a connection's first statement that is not sent yet.
         pub is_next: bool,
@@ -122,14 +112,14 @@ view_types! {
         /// True for a predicate lock, which blocks nobody.
         pub is_predicate: bool,
         pub is_waiting: bool,
-        pub description: Text,
+        pub description: Phrase,
     }
 
     /// An edge of the waits-for graph.
     pub(crate) struct Wait {
         pub from: usize,
         pub to: usize,
-        pub label: Text,
+        pub label: Phrase,
     }
 
     /// The first committed rows of a table.
@@ -164,7 +154,7 @@ impl From<sql::LockLine> for LockLine {
             is_exclusive: span.mode == LockMode::Exclusive,
             is_predicate: span.mode == LockMode::Predicate,
             is_waiting: span.is_waiting,
-            description: Text(span.description),
+            description: span.description,
         };
         let spans = line.spans.into_iter().map(span).collect();
         LockLine { table: line.table, index: line.index, keys: line.keys, spans }

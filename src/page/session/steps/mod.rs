@@ -12,6 +12,7 @@ use crate::scenario::{Expectation, Step, Words, expect};
 use crate::sentence::Transition;
 use crate::timeline::edit::{Edit, EditReport, Obstacle};
 use crate::timeline::{BranchId, Moment, Note};
+use stdx::Phrase;
 
 /// So many edits keep their marks, which the list shows again after Undo.
 const MARKED_EDITS_MAX: usize = 20;
@@ -22,7 +23,7 @@ struct EditMarks {
     /// The notes whose steps this edit or an earlier one has left out or changed.
     orphans: Vec<Note>,
     /// The expectations that the edit has made false: index, line and actual state.
-    unmet: Vec<(u64, String, String)>,
+    unmet: Vec<(u64, Phrase, Phrase)>,
 }
 
 impl Session {
@@ -68,12 +69,12 @@ impl Session {
         edits.iter().find(|it| it.report.edited == branch)
     }
 
-    fn step_text(&self, branch: BranchId, step: u64) -> Option<String> {
+    fn step_text(&self, branch: BranchId, step: u64) -> Option<Phrase> {
         let action = self.timeline.action(branch, step.checked_sub(1)?)?;
         let before = self.timeline.world_at(branch, step - 1);
         let after = self.timeline.world_from(&before, branch, step);
         let transition = Transition { before: &before, action: &action.kind, after: &after };
-        Some(self.worded(transition).sentence().body.to_text())
+        Some(self.worded(transition).sentence().body)
     }
 
     /// Returns the orphans. The note of a step that is left out stays at the gap, behind the note there.
@@ -108,7 +109,7 @@ impl Session {
     }
 
     /// Returns those that the edit has made false. An expectation that was false before stays.
-    fn carry_expectations(&mut self, report: &EditReport) -> Vec<(u64, String, String)> {
+    fn carry_expectations(&mut self, report: &EditReport) -> Vec<(u64, Phrase, Phrase)> {
         let (inherited, mut unmet) = (self.expected_on(report.edited), Vec::new());
         for (former, expectation) in self.expected_on(report.former) {
             let at = Moment { branch: report.edited, index: report.fate(former).index };
@@ -154,5 +155,5 @@ fn error_of(obstacle: &Obstacle) -> SessionError {
         Obstacle::Loop => "loop",
         Obstacle::TooLong => "tooLong",
     };
-    SessionError::new("edit", code, code.to_owned())
+    SessionError::new("edit", code, code.into())
 }

@@ -3,8 +3,6 @@
 use serde::Serialize;
 
 use super::{EditMarks, error_of};
-#[cfg(test)]
-use crate::model::phrase::declared;
 use crate::page::session::opening::SLICE_WORK;
 use crate::page::session::{Session, SessionError};
 use crate::sentence::Transition;
@@ -21,7 +19,6 @@ const STRUCK_MAX: usize = 8;
 pub(crate) struct StepRow {
     pub index: u64,
     /// Null for the start of the run.
-    #[cfg_attr(test, ts(as = "Option<declared::Phrase>"))]
     pub text: Option<Phrase>,
     pub is_routine: bool,
     pub is_violation: bool,
@@ -31,13 +28,12 @@ pub(crate) struct StepRow {
     pub struck: Vec<StruckStep>,
     pub unlisted: usize,
     /// The line and the actual state of each expectation that the edit has made false here.
-    pub unmet: Vec<(String, String)>,
+    pub unmet: Vec<(Phrase, Phrase)>,
 }
 
 #[derive(Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct StruckStep {
-    #[cfg_attr(test, ts(as = "declared::Phrase"))]
     pub text: Phrase,
     pub reason: SessionError,
 }

@@ -35,7 +35,7 @@ fn notes(session: &Session) -> Vec<String> {
 
 fn reasons(session: &Session) -> Vec<String> {
     let struck = session.step_rows(0, 99).into_iter().flat_map(|row| row.struck);
-    struck.map(|it| it.reason.message).collect()
+    struck.map(|it| it.reason.message.to_string()).collect()
 }
 
 #[test]
@@ -49,7 +49,7 @@ fn an_inserted_crash_strikes_out_only_the_steps_that_need_the_node() {
     assert_eq!(session.step_rows(4, 4)[0].unmet[0].0, "expect n2 up");
     session.timeline.forward();
     let expected: Vec<_> = session.expectations().into_iter().map(|it| (it.text, it.ok)).collect();
-    assert_eq!(expected, [("expect n3 up".to_owned(), Some(true))]);
+    assert_eq!(expected, [("expect n3 up".into(), Some(true))]);
     // Another promise now makes n1 send the last message.
     let end = "note Three\nexpect n3 up\n\
         deliver n3->n1 Promise\n\

@@ -2,7 +2,7 @@
 
 use consistency::History;
 use consistency::transactions::{Anomaly, Base, Isolation, Judged, Kind, Reach, Transactions};
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 use crate::history::dependencies::{Dependencies, Edge};
 use crate::history::predicates::source_row;
@@ -79,18 +79,18 @@ fn is_lost_update([rw, ww]: [&Edge<'_>; 2], steps: &[ScheduleStep]) -> bool {
 }
 
 pub(super) struct Occurrence {
-    pub name: String,
+    pub name: Phrase,
     /// The name in Adya's terms.
-    pub class: String,
+    pub class: Phrase,
     abbreviation: &'static str,
-    pub why: String,
+    pub why: Phrase,
     /// The cycle in order, each edge from the transaction `at`.
     pub edges: Vec<Cell>,
 }
 
 impl Occurrence {
     pub fn is(&self, abbreviation: &str) -> bool {
-        !abbreviation.is_empty() && [self.abbreviation, &self.class].contains(&abbreviation)
+        !abbreviation.is_empty() && [self.abbreviation, self.class.as_str()].contains(&abbreviation)
     }
 
     fn of_cycle(
@@ -110,7 +110,7 @@ impl Occurrence {
             _ => "G2-item",
         };
         let cell = |edge: &&Edge<'_>| {
-            let text = worded!("{0}: {1}", edge.kind.sign(), row(edge));
+            let text = phrase!("{0}: {1}", edge.kind.sign(), row(edge));
             Cell::entry(history.records[edge.from].client.into(), text, 0, CellState::Bad)
         };
         let edges = edges.iter().map(cell).collect();
@@ -150,8 +150,8 @@ fn bad_read(history: &History) -> Option<Occurrence> {
     // The figure shows no derived rows, so an explanation must not name one.
     let is_derived = finding.key.as_deref().and_then(source_row).is_some();
     let why = match (finding.anomaly, is_derived) {
-        (Anomaly::G1a, true) => MISS_OF_ABORTED.to_owned(),
-        (Anomaly::G1b, true) => MISS_OF_INTERMEDIATE.to_owned(),
+        (Anomaly::G1a, true) => MISS_OF_ABORTED.into(),
+        (Anomaly::G1b, true) => MISS_OF_INTERMEDIATE.into(),
         _ => finding.explanation,
     };
     Some(Occurrence {

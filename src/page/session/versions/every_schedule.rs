@@ -86,12 +86,12 @@ fn compare(setup: &str, statements: &[u16]) -> (u32, u32) {
         let has_cycle = precedes(1) && precedes(2);
         let verdict = ScheduleVerdict::of(&steps);
         let is_right = if has_cycle || has_aborted_read {
-            let mut drawn = verdict.edges.iter().map(|it| (it.at, it.text.clone()));
+            let mut drawn = verdict.edges.iter().map(|it| (it.at, it.text.to_string()));
             verdict.state == CellState::Bad
-                && (drawn.len() == 2 || matches!(&*verdict.class, "G1a" | "G1b"))
+                && (drawn.len() == 2 || matches!(verdict.class.as_str(), "G1a" | "G1b"))
                 && drawn.all(|it| edges.contains(&it))
         } else {
-            let is_last = |t| verdict.why.ends_with(&format!("then T{t}."));
+            let is_last = |t| verdict.why.as_str().ends_with(&format!("then T{t}."));
             verdict.state == CellState::Settled && !(1..=2).any(|t| precedes(t) && is_last(t))
         };
         assert!(is_right, "{setup}: {verdict:?} {edges:?} {steps:?}");
@@ -147,8 +147,8 @@ fn verdict_at_read_committed(statements: &[(u8, u16)]) -> ScheduleVerdict {
 fn an_overwritten_blind_write_is_a_lost_update() {
     let statements = [(1, READ_X), (2, WRITE_X), (2, COMMIT), (1, WRITE_X), (1, COMMIT)];
     let verdict = verdict_at_read_committed(&statements);
-    let edges: Vec<_> = verdict.edges.iter().map(|it| (it.at, &*it.text)).collect();
-    assert_eq!((&*verdict.name, edges), ("lost update", vec![(1, "rw: x"), (2, "ww: x")]));
+    let edges: Vec<_> = verdict.edges.iter().map(|it| (it.at, it.text.as_str())).collect();
+    assert_eq!((verdict.name.as_str(), edges), ("lost update", vec![(1, "rw: x"), (2, "ww: x")]));
 }
 
 #[test]

@@ -75,7 +75,7 @@ impl Session {
     pub(super) fn tested_anomaly<'a>(&self, schedule: &'a Schedule) -> &'a str {
         let Config { settings, disks, .. } = self.world().config();
         let test = schedule.tests.iter().find(|it| settings[it.setting.0] == it.setting.1);
-        test.filter(|_| disks.is_empty()).map_or("", |it| &it.anomaly)
+        test.filter(|_| disks.is_empty()).map_or("", |it| it.anomaly.as_str())
     }
 
     /// The verdict on the run's actions so far, at another level.
@@ -122,12 +122,15 @@ impl Session {
         let mut cells: Vec<AnomalyCell> = Vec::new();
         for (index, test) in schedule.tests.iter().enumerate() {
             let config = self.test_config(test, *setting, level);
-            let checked =
-                self.checked(config, &mut actions_of(test).map(|it| it.at(0)), &test.anomaly);
+            let checked = self.checked(
+                config,
+                &mut actions_of(test).map(|it| it.at(0)),
+                test.anomaly.as_str(),
+            );
             let state = checked.map_or(CellState::Open, |it| it.1);
-            let earlier = cells.iter_mut().find(|it| it.anomaly == test.anomaly);
+            let earlier = cells.iter_mut().find(|it| test.anomaly == it.anomaly);
             let run = format!("{level} {index}");
-            let cell = AnomalyCell::new(&test.anomaly, state, earlier.is_some(), run);
+            let cell = AnomalyCell::new(test.anomaly.as_str(), state, earlier.is_some(), run);
             match earlier {
                 None => cells.push(cell),
                 Some(earlier) if earlier.state == CellState::Settled && state != earlier.state => {
@@ -147,8 +150,9 @@ impl Session {
     /// The text of the present branch at another level, without the narration, which would be false there.
     /// With the index of a test after the level, the text of that test's run.
     pub(in crate::page::session) fn at_level(&self, value: &str) -> Result<String, SessionError> {
-        self.text_at_level(value)
-            .ok_or_else(|| SessionError::request(format!("there is no isolation level “{value}”")))
+        self.text_at_level(value).ok_or_else(|| {
+            SessionError::request(format!("there is no isolation level “{value}”").into())
+        })
     }
 
     fn text_at_level(&self, value: &str) -> Option<String> {

@@ -19,7 +19,7 @@ fn a_miss_depends_only_on_writes_that_change_the_match() {
         ("r2 x 1 0, w1 x 2, c1, r2 x 2 1, w2 x 3, c2", "fuzzy read", "G-single"),
     ] {
         let verdict = ScheduleVerdict::of(&steps_of(&format!("w0 x 1, w0 y 1, {steps}")));
-        assert_eq!((&*verdict.name, &*verdict.class), (name, class), "{steps}");
+        assert_eq!((verdict.name.as_str(), verdict.class.as_str()), (name, class), "{steps}");
     }
 }
 
@@ -46,7 +46,7 @@ fn a_bad_read_is_explained_without_derived_rows() {
         ("w2 x 2, w2 x 1, c2, r1 x 2 2 1, c1", "intermediate read", "its writer later replaced"),
     ] {
         let verdict = ScheduleVerdict::of(&steps_of(&format!("w0 x 1, {steps}")));
-        assert!(verdict.name == name && verdict.why.contains(why), "{steps}: {verdict:?}");
+        assert!(verdict.name == name && verdict.why.as_str().contains(why), "{steps}: {verdict:?}");
     }
 }
 

@@ -43,7 +43,7 @@ fn anomaly(world: &World) -> Option<String> {
     assert!(world.violations().is_empty(), "{steps:?}");
     let is_serial = explains([0, 1, 2], &steps) || explains([0, 2, 1], &steps);
     assert_eq!(verdict.state != CellState::Bad, is_serial, "{steps:?}");
-    (verdict.state == CellState::Bad).then_some(verdict.name)
+    (verdict.state == CellState::Bad).then_some(verdict.name.to_string())
 }
 
 fn anomalies(world: &World) -> BTreeSet<String> {
@@ -111,13 +111,18 @@ fn one_interleaving_is_judged_at_every_level_and_opens_at_each() {
     assert!(session.versions().unwrap().levels.iter().all(|it| it.note.is_empty()));
     session.timeline.seek(crate::timeline::BranchId(0), 8);
     let view = session.versions().unwrap();
-    let notes: Vec<&str> = view.levels.iter().map(|it| &*it.note).collect();
+    let notes: Vec<&str> = view.levels.iter().map(|it| it.note.as_str()).collect();
     assert_eq!(notes, ["write skew", "write skew", "write skew", "T2 aborts", "T2 aborts"]);
-    let edges: BTreeSet<_> = view.verdict.edges.iter().map(|it| (it.at, &*it.text)).collect();
+    let edges: BTreeSet<_> =
+        view.verdict.edges.iter().map(|it| (it.at, it.text.as_str())).collect();
     assert_eq!(edges, [(1, "rw: Bob"), (2, "rw: Alice")].into());
     let other = Session::from_text(&session.at_level("4").unwrap()).unwrap().versions().unwrap();
-    let bob: Vec<_> =
-        other.versions.iter().filter(|it| it.key == 1).map(|it| (&*it.text, it.state)).collect();
+    let bob: Vec<_> = other
+        .versions
+        .iter()
+        .filter(|it| it.key == 1)
+        .map(|it| (it.text.as_str(), it.state))
+        .collect();
     assert_eq!(
         bob,
         [

@@ -3,7 +3,7 @@
 use consistency::{Answer, History, Limits, Model, Object, Verdict, judge};
 use serde::Serialize;
 use stdx::conclusion::{Conclusion, Findings, LIMIT, NOTHING_CHECKED, Outcome};
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 use super::anomalies::{self, CYCLE, Occurrence};
 use crate::history::dependencies::Dependencies;
@@ -11,7 +11,6 @@ use crate::history::from_schedule;
 use crate::history::predicates::as_items;
 use crate::model::picture::{Cell, CellState};
 use crate::model::schedule::{ScheduleStep, StepKind};
-use crate::model::text;
 
 /// A figure asks for a verdict at each level in each step.
 const LIMITS: Limits = Limits { steps: 100_000, memory_bytes: 4 << 20 };
@@ -22,14 +21,11 @@ const ABORTS_EXAMINED_MAX: usize = 3;
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct ScheduleVerdict {
     /// In a word or two; empty while there is nothing to say.
-    #[serde(serialize_with = "text::one")]
-    pub name: String,
+    pub name: Phrase,
     /// An anomaly's name in Adya's terms.
-    #[serde(serialize_with = "text::one")]
-    pub class: String,
+    pub class: Phrase,
     /// The reason, or the caption of the edges.
-    #[serde(serialize_with = "text::one")]
-    pub why: String,
+    pub why: Phrase,
     /// `bad` for an anomaly or a deadlock that lasts, `settled` only if serializability holds.
     pub state: CellState,
     /// The edges of a dependency cycle or a deadlock, each from the transaction `at`.
@@ -86,22 +82,22 @@ impl ScheduleVerdict {
             _ => CellState::Open,
         };
         let (name, state) = match (averting.or(victim), waiter) {
-            _ if conclusion.is_violated() => ("not serializable".to_owned(), state),
-            _ if deadlock(steps).is_some() => ("deadlock".to_owned(), CellState::Bad),
+            _ if conclusion.is_violated() => ("not serializable".into(), state),
+            _ if deadlock(steps).is_some() => ("deadlock".into(), CellState::Bad),
             (Some(step), _) if step.value.is_empty() => {
-                (worded!("T{0} rolls back", step.transaction), state)
+                (phrase!("T{0} rolls back", step.transaction), state)
             }
-            (Some(step), _) => (worded!("T{0} aborts", step.transaction), state),
-            (_, Some(step)) => (worded!("T{0} waits", step.transaction), state),
-            _ if state == CellState::Settled => ("no anomaly".to_owned(), state),
-            _ => (String::new(), state),
+            (Some(step), _) => (phrase!("T{0} aborts", step.transaction), state),
+            (_, Some(step)) => (phrase!("T{0} waits", step.transaction), state),
+            _ if state == CellState::Settled => ("no anomaly".into(), state),
+            _ => (Phrase::default(), state),
         };
         let (why, edges) = match (conclusion.is_violated(), first_deadlock, averted) {
-            (false, Some(edges), _) => ("Deadlock: each needs another’s lock.".to_owned(), edges),
-            (false, _, Some(edges)) => ("The abort has prevented this cycle.".to_owned(), edges),
+            (false, Some(edges), _) => ("Deadlock: each needs another’s lock.".into(), edges),
+            (false, _, Some(edges)) => ("The abort has prevented this cycle.".into(), edges),
             _ => (conclusion.summary().to_owned(), Vec::new()),
         };
-        ScheduleVerdict { name, class: String::new(), why, state, edges }
+        ScheduleVerdict { name, class: Phrase::default(), why, state, edges }
     }
 
     /// An abort, and the cycle that its transaction was part of at that moment.
@@ -137,21 +133,21 @@ fn conclude(history: &History, graph: &Dependencies<'_>, has_ended: bool) -> Con
         (Verdict::Holds(_), Some(order)) => {
             let number = |record: usize| history.records[record].client;
             let text = match order[..] {
-                [only] => worded!("The result is that of T{0} alone.", number(only)),
+                [only] => phrase!("The result is that of T{0} alone.", number(only)),
                 [first, second] => {
-                    worded!(
+                    phrase!(
                         "The result is that of T{0} and then T{1}.",
                         number(first),
                         number(second)
                     )
                 }
-                [first, second, third] => worded!(
+                [first, second, third] => phrase!(
                     "The result is that of T{0}, T{1} and then T{2}.",
                     number(first),
                     number(second),
                     number(third)
                 ),
-                _ => String::new(),
+                _ => Phrase::default(),
             };
             findings.evidence(graph.accesses, text)
         }
@@ -167,7 +163,7 @@ fn deadlock(steps: &[ScheduleStep]) -> Option<Vec<Cell>> {
         let mut waits = own.take_while(|it| it.kind == StepKind::Wait);
         // A wait that names no transaction is between T1 and T2.
         let wait = waits.find(|it| it.value.parse().unwrap_or(3 - from) == to)?;
-        Some(Cell::entry(from.into(), worded!("needs {0}", wait.key), 0, CellState::Locked))
+        Some(Cell::entry(from.into(), phrase!("needs {0}", wait.key), 0, CellState::Locked))
     };
     let cycles: [&[u8]; 5] = [&[1, 2, 1], &[1, 3, 1], &[2, 3, 2], &[1, 2, 3, 1], &[1, 3, 2, 1]];
     cycles.iter().find_map(|cycle| cycle.windows(2).map(|it| edge(it[0], it[1])).collect())

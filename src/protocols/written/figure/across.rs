@@ -10,7 +10,7 @@ use crate::model::picture::{
     StepState, Tile,
 };
 use crate::protocols::parts;
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// The nodes of a line. The first and the last have the words of `ends`; a lone one has both.
 pub fn line(sources: &Sources<'_>, call: Call<'_>, at: NodeId, nodes: &[u16]) -> Part {
@@ -21,8 +21,8 @@ pub fn line(sources: &Sources<'_>, call: Call<'_>, at: NodeId, nodes: &[u16]) ->
     for (end, place) in ends.iter().map(tile::described).zip([0, order.len().saturating_sub(1)]) {
         let Some(cell) = order.get_mut(place) else { break };
         for (words, more) in [(&mut cell.text, end.text), (&mut cell.note, end.note)] {
-            words.push_str(if words.is_empty() || more.is_empty() { "" } else { " · " });
-            words.push_str(&more);
+            let pieces = [std::mem::take(words), more].into_iter().filter(|it| !it.is_empty());
+            *words = Phrase::join(pieces.collect(), " · ");
         }
     }
     Order { members: order, ..Order::default() }.into()
@@ -40,7 +40,7 @@ pub fn track(sources: &Sources<'_>, at: NodeId) -> Option<Part> {
 fn step(datum: &Datum) -> Step {
     let cell = tile::described(datum);
     let state = match cell.state {
-        CellState::Settled if tile::outcome(&cell.text) == Some(Outcome::Failure) => {
+        CellState::Settled if tile::outcome(cell.text.as_str()) == Some(Outcome::Failure) => {
             StepState::Failed
         }
         CellState::Settled => StepState::Done,
@@ -65,7 +65,7 @@ pub fn arcs(sources: &Sources<'_>) -> Vec<Part> {
             }
         }
         let name = call.text("name").unwrap_or("").to_owned();
-        Arcs { name, node: id.0, links, ..Arcs::default() }.into()
+        Arcs { name: name.into(), node: id.0, links, ..Arcs::default() }.into()
     };
     sources.seen.ids().map(of_node).collect()
 }
@@ -85,7 +85,7 @@ pub fn marks(
     let ids = seen.ids().filter(|id| leader.is_none_or(|leader| leader == *id));
     let now = ids.filter_map(|id| Some(sources.value(source, id)?.number()?.min(length(id))));
     let mut now = now.max().unwrap_or(0);
-    let mut mark = Mark::new(worded!("{0} {1}", name, now), now, &[]);
+    let mut mark = Mark::new(Phrase::field(&name, &now), now, &[]);
     let mut former = 0;
     if let Some(place) = sources.field(source) {
         for past in seen.backwards() {
@@ -97,18 +97,18 @@ pub fn marks(
     }
     // A crash that loses the number undoes no commit, so the mark stays until a new leader has its own.
     if leader.is_none() && former > now && seen.ids().any(|id| length(id) >= former) {
-        (mark, now) = (Mark::new(worded!("{0}: reached {1}", name, former), former, &[]), former);
+        (mark, now) = (Mark::new(phrase!("{0}: reached {1}", name, former), former, &[]), former);
     }
     if view::committed_field(sources.program) == Some(source) {
         let mut entries = figure.tiles.iter().flat_map(Tile::entries);
         if former <= now {
-            mark.legend_before.push_str("← committed");
+            mark.legend_before = "← committed".into();
         }
         if former > now || entries.any(|it| it.last <= now && it.state == CellState::Open) {
-            mark.legend_after.push("dashed: not known to be committed".to_owned());
-            mark.legend_after.push("dashed: commit unknown".to_owned());
+            mark.legend_after.push("dashed: not known to be committed".into());
+            mark.legend_after.push("dashed: commit unknown".into());
         } else {
-            mark.legend_after.push("not committed →".to_owned());
+            mark.legend_after.push("not committed →".into());
         }
     }
     // A number far beyond all logs is no index.
@@ -129,7 +129,7 @@ pub fn marks(
         {
             let text =
                 if longest.is_some_and(|it| it < index) { "never had it" } else { "missing" };
-            log.entries.push(Entry::new(index, text.to_owned(), 0, CellState::Missing));
+            log.entries.push(Entry::new(index, text.into(), 0, CellState::Missing));
         }
     }
     // A new leader that has the entries only lags in knowing: nothing was undone.
@@ -143,15 +143,15 @@ pub fn marks(
     let agrees = |id| entry_of(id).is_some() && entry_of(id) == entry_of(leader);
     let witness = seen.ids().filter(knows).find(|id| seen.node(*id).is_some() && agrees(*id));
     if let Some(id) = witness.filter(|_| is_lagging) {
-        let kept = Mark::new(worded!("{0} {1} at {2}", name, former, id), former, &[]);
+        let kept = Mark::new(phrase!("{0} {1} at {2}", name, former, id), former, &[]);
         return figure.parts.push(Mark { legend_after: mark.legend_after, ..kept }.into());
     }
     if is_lagging {
-        mark.name = worded!("{0} {1} at {2}", name, now, leader);
+        mark.name = phrase!("{0} {1} at {2}", name, now, leader);
     }
     let words = match seen.ids().find(knows).filter(|id| is_lagging && *id != leader) {
-        Some(id) => worded!("{0} at {1}", former, id),
-        None => worded!("was {0}", former),
+        Some(id) => phrase!("{0} at {1}", former, id),
+        None => phrase!("was {0}", former),
     };
     let was = Mark { state: MarkState::Open, ..Mark::new(words, former, &[]) };
     figure.parts.extend([mark.into(), was.into()]);

@@ -58,11 +58,12 @@ fn mark_lost_writes(figure: &mut Picture, seen: &Seen<'_>) {
         else {
             continue;
         };
-        let has_value = |cell: &&Entry| cell.text.split(" · ").any(|part| *part == **value);
+        let has_value =
+            |cell: &&Entry| cell.text.as_str().split(" · ").any(|part| *part == **value);
         let copies = || figure.tiles.iter().flat_map(Tile::entries).filter(has_value);
         let is_lost = copies().next().is_some() && copies().all(|it| it.state == CellState::Gone);
         if is_lost && record.completion.as_ref().is_some_and(|it| it.outcome == Outcome::Done) {
-            figure.client(record.client.0).warning = "but lost".to_owned();
+            figure.client(record.client.0).warning = "but lost".into();
         }
     }
 }

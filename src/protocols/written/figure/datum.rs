@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use language::{Graph, NodeNumbers, Object, Program, Value};
+use stdx::Phrase;
 
 use super::super::state::Message;
 use crate::model::ids::{NodeId, NodeSet};
@@ -118,8 +119,9 @@ impl Datum {
     }
 
     /// Without brackets and quotation marks; empty for `None` and for what is empty.
-    pub fn words(&self, is_nodes: bool) -> String {
-        super::label::phrase(self, &|_| None).unwrap_or_else(|| self.words_within(is_nodes, 2))
+    pub fn words(&self, is_nodes: bool) -> Phrase {
+        super::label::phrase(self, &|_| None)
+            .unwrap_or_else(|| self.words_within(is_nodes, 2).into())
     }
 
     /// Collections that lie deeper are left out.

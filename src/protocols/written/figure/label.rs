@@ -10,7 +10,7 @@ use super::datum::Datum;
 use super::sources::Call;
 use crate::model::operation::Operation;
 use stdx::meter::Meter;
-use stdx::{worded, wording};
+use stdx::{Phrase, phrase};
 
 /// The longest label, in characters.
 const CHARS_MAX: usize = 26;
@@ -22,7 +22,7 @@ const VALUES_MAX: usize = 10;
 const WORK_MAX: u64 = 20_000;
 
 /// The label of a message.
-pub fn words(message: &Message) -> String {
+pub fn words(message: &Message) -> Phrase {
     let fields = fields(message);
     let field = |name: &str| {
         let (_, datum, is_nodes) = fields.iter().find(|(known, ..)| *known == name)?;
@@ -33,11 +33,14 @@ pub fn words(message: &Message) -> String {
         _ => phrase(&label, &field).unwrap_or_else(|| label.words(false)),
     });
     let words = given.filter(|words| !words.is_empty()).unwrap_or_else(|| usual(message, &fields));
+    if words.as_str().chars().count() <= CHARS_MAX {
+        return words;
+    }
     // A vector of nine numbers fits without its spaces.
-    let words = if words.chars().count() > CHARS_MAX { words.replace(", ", ",") } else { words };
+    let words = words.as_str().replace(", ", ",");
     match words.chars().nth(CHARS_MAX) {
-        Some(_) => words.chars().take(CHARS_MAX - 1).chain(['…']).collect(),
-        None => words,
+        Some(_) => words.chars().take(CHARS_MAX - 1).chain(['…']).collect::<String>().into(),
+        None => words.into(),
     }
 }
 
@@ -84,7 +87,7 @@ fn fields(message: &Message) -> Vec<(&str, Datum, bool)> {
 
 /// The words of `("held by {}", "A")`; `None` for a value of another form. Unlike a text that the program has
 /// put together, a phrase can be translated.
-pub fn phrase(datum: &Datum, field: &dyn Fn(&str) -> Option<String>) -> Option<String> {
+pub fn phrase(datum: &Datum, field: &dyn Fn(&str) -> Option<Phrase>) -> Option<Phrase> {
     let parts = datum.is_tuple().then(|| datum.first(1 + VALUES_MAX))?;
     match &parts.first()?.value {
         Value::Text(template) if template.contains("{}") => {
@@ -95,54 +98,55 @@ pub fn phrase(datum: &Datum, field: &dyn Fn(&str) -> Option<String>) -> Option<S
 }
 
 /// Puts the next value in place of each `{}`, and a field in place of its name in braces.
-fn filled(text: &str, values: &[Datum], field: &dyn Fn(&str) -> Option<String>) -> String {
+fn filled(text: &str, values: &[Datum], field: &dyn Fn(&str) -> Option<Phrase>) -> Phrase {
     let (mut values, mut pieces) = (values.iter(), text.split('{'));
     let (mut template, mut words) = (pieces.next().unwrap_or_default().to_owned(), Vec::new());
     for piece in pieces.take(VALUES_MAX) {
         let (name, rest) = piece.split_once('}').unwrap_or((piece, ""));
         // A value may contain its phrase, so it is not asked for one.
         let value = match name {
-            "" => values.next().map(|value| value.words_within(false, 2)),
+            "" => values.next().map(|value| value.words_within(false, 2).into()),
             _ => field(name),
         };
         template.extend(['{', char::from(b'0' + words.len() as u8), '}']);
         template.push_str(rest);
-        words.push(value.filter(|it| !it.is_empty()).unwrap_or_else(|| "–".to_owned()));
+        words.push(value.filter(|it| !it.is_empty()).unwrap_or_else(|| "–".into()));
     }
     match words.len() {
         1 if template == "{0}" => words.remove(0),
-        _ => wording::filled(&template, words),
+        _ => Phrase::filled(template.into(), words),
     }
 }
 
 /// `Vote: term 2, granted`. Fields that say nothing are left out, and “…” stands for those without room.
-fn usual(message: &Message, fields: &[(&str, Datum, bool)]) -> String {
+fn usual(message: &Message, fields: &[(&str, Datum, bool)]) -> Phrase {
     let kind = &*message.code.program.messages[usize::from(message.held.kind)].name;
     let mut told = Vec::new();
     for (name, datum, is_nodes) in fields {
         let (name, words) = (name.replace('_', " "), datum.words(*is_nodes));
         told.push(match datum.value {
             _ if words.is_empty() || datum.is_client() => continue,
-            Value::Bool(true) => name,
-            Value::Bool(false) => worded!("not {0}", name),
+            Value::Bool(true) => name.into(),
+            Value::Bool(false) => phrase!("not {0}", name),
             Value::Text(_) => words,
-            Value::Object(_) if words.chars().count() > MEMBERS_CHARS_MAX => {
-                worded!("{0} ({1})", name, datum.len())
+            Value::Object(_) if words.as_str().chars().count() > MEMBERS_CHARS_MAX => {
+                phrase!("{0} ({1})", name, datum.len())
             }
             _ if name.eq_ignore_ascii_case(kind) => words,
-            _ => worded!("{0} {1}", name, words),
+            _ => Phrase::field(&name, &words),
         });
     }
     let mut shown = told.len();
     while shown > 0 {
-        let more = if shown < told.len() { ", …" } else { "" };
-        let label = worded!("{0}: {1}", kind, told[..shown].join(", ") + more);
-        if label.chars().count() <= CHARS_MAX {
+        let more = (shown < told.len()).then(|| "…".into());
+        let fields = told[..shown].iter().cloned().chain(more).collect();
+        let label = phrase!("{0}: {1}", kind, Phrase::join(fields, ", "));
+        if label.as_str().chars().count() <= CHARS_MAX {
             return label;
         }
         shown -= 1;
     }
-    kind.to_owned()
+    kind.into()
 }
 
 #[cfg(test)]
@@ -158,7 +162,7 @@ mod tests {
         for step in 0..60 {
             session.timeline_mut().seek(BranchId(0), step);
             for id in session.messages().chunks(9).map(|row| row[0] as u32) {
-                let label = session.label(id).map(|it| (it.short, it.period)).unwrap();
+                let label = session.label(id).map(|it| (it.short.to_string(), it.period)).unwrap();
                 if !all.contains(&label) {
                     all.push(label);
                 }

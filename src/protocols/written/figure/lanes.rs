@@ -10,7 +10,7 @@ use crate::model::ids::{NodeId, TimerId};
 use crate::model::lanes::{LaneAdditions, LaneMark, LaneMarkKind as Kind};
 use crate::model::picture::{Cell, CellState};
 use stdx::meter::Meter;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// The words of which a text must have one to draw its own lanes.
 const WORDS: [&str; 9] =
@@ -115,11 +115,11 @@ fn mark_of(kind: Kind, id: NodeId, slot: u64, call: Call<'_>, datum: Option<Datu
         .map(|it| described(&it))
         .unwrap_or_default();
     if cell.text.is_empty() && (kind.lasts() || cell.note.is_empty()) {
-        cell = Cell::new(String::new(), 0, CellState::Missing);
+        cell = Cell::new(Phrase::default(), 0, CellState::Missing);
     } else if kind == Kind::Span && !name.is_empty() {
-        (cell.text, cell.note) = (name.clone(), String::new());
+        (cell.text, cell.note) = (name.said(), Phrase::default());
     }
-    LaneMark { name, ..LaneMark::new(kind, id.0, slot, cell) }
+    LaneMark { name: name.into(), ..LaneMark::new(kind, id.0, slot, cell) }
 }
 
 /// The marks of the functions that are given the message which a node is about to handle.
@@ -222,18 +222,22 @@ fn sum(sources: &Sources<'_>, marks: &mut Vec<LaneMark>) {
         let numbers = amount.map(|it| it.min(u32::MAX.into())).into_iter().collect();
         marks.push(LaneMark {
             numbers,
-            ..LaneMark::new(Kind::Heap, 0, slot, Cell { note: String::new(), ..cell })
+            ..LaneMark::new(Kind::Heap, 0, slot, Cell { note: Phrase::default(), ..cell })
         });
     }
     let cell = match needed(sources, call, NodeId(0)) {
-        _ if !is_complete => Cell::new("so far".to_owned(), 0, CellState::Open),
+        _ if !is_complete => Cell::new("so far".into(), 0, CellState::Open),
         Some(expected) if expected != total => {
-            Cell::new(worded!("expected {0}", expected), 0, CellState::Bad)
+            Cell::new(phrase!("expected {0}", expected), 0, CellState::Bad)
         }
-        Some(_) => Cell::new("as expected".to_owned(), 0, CellState::Settled),
-        None => Cell::new("in all".to_owned(), 0, CellState::Open),
+        Some(_) => Cell::new("as expected".into(), 0, CellState::Settled),
+        None => Cell::new("in all".into(), 0, CellState::Open),
     };
     let name = call.text("name").unwrap_or(source).to_owned();
     let cell = Cell { to: rows.len() as u64, ..cell };
-    marks.push(LaneMark { name, numbers: vec![total], ..LaneMark::new(Kind::Sum, 0, 0, cell) });
+    marks.push(LaneMark {
+        name: name.into(),
+        numbers: vec![total],
+        ..LaneMark::new(Kind::Sum, 0, 0, cell)
+    });
 }

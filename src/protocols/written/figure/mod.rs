@@ -22,6 +22,7 @@ use crate::model::ids::{NodeId, NodeSet};
 use crate::model::picture::{Arrangement, Chip, Group, Part, Picture, Tally, Tile};
 pub use arrows::with_arrows;
 use sources::{Call, Seen, Sources};
+use stdx::Phrase;
 use stdx::meter::Meter;
 
 /// The work of all functions of one figure. A frame must not wait for them.
@@ -67,7 +68,8 @@ fn arranged(sources: &Sources<'_>) -> Picture {
         "versions" => Arrangement::Versions,
         _ => Arrangement::Circle,
     };
-    let mut figure = Picture { arrangement, tiers: vec![String::new(); 2], ..Picture::default() };
+    let mut figure =
+        Picture { arrangement, tiers: vec![Phrase::default(); 2], ..Picture::default() };
     for id in seen.ids() {
         figure.tiles.push(tile(sources, id, word, apart == Some(id)));
     }
@@ -118,7 +120,7 @@ fn arranged(sources: &Sources<'_>) -> Picture {
     for (call, source) in sources.calls("group") {
         let name = call.text("name").unwrap_or(source).to_owned();
         let nodes = members(sources, source, authority);
-        figure.parts.push(Group { name, nodes, ..Group::default() }.into());
+        figure.parts.push(Group { name: name.into(), nodes, ..Group::default() }.into());
     }
     for (call, source) in sources.calls("mark") {
         across::marks(sources, call.text("name").unwrap_or(source), source, leader, &mut figure);
@@ -171,12 +173,14 @@ fn tile(sources: &Sources<'_>, id: NodeId, arrangement: &str, is_apart: bool) ->
     if let Some(declared) = sources.declared_role(id.index()) {
         let field = || Some(sources.value(view::role_field(sources.program)?, id)?.words(false));
         tile.activity = Some(match tile.activity.take().or_else(field) {
-            Some(own) if !own.is_empty() && own != declared => format!("{declared} · {own}"),
-            _ => declared.to_owned(),
+            Some(own) if !own.is_empty() && own != declared => {
+                Phrase::join(vec![declared.into(), own], " · ")
+            }
+            _ => declared.into(),
         });
     }
     if sources.seen.node(id).is_some_and(|node| node.failure.is_some()) {
-        tile.activity = Some("handler failed".to_owned());
+        tile.activity = Some("handler failed".into());
     }
     let period = view::period_field(sources.program).and_then(|name| sources.field(name));
     let is_volatile = period.is_some_and(|place| !sources.program.fields[place].is_durable);
@@ -193,13 +197,13 @@ fn tile(sources: &Sources<'_>, id: NodeId, arrangement: &str, is_apart: bool) ->
                 _ => {}
             }
         }
-        (tile.activity, tile.chip) = (Some("Byzantine".to_owned()), Chip::None);
+        (tile.activity, tile.chip) = (Some("Byzantine".into()), Chip::None);
     }
     tile
 }
 
 /// A node's role, where a function gives it and not a field.
-fn computed_role(sources: &Sources<'_>, id: NodeId) -> Option<String> {
+fn computed_role(sources: &Sources<'_>, id: NodeId) -> Option<Phrase> {
     let (_, source) = sources.calls("role").find(|(_, source)| sources.field(source).is_none())?;
     Some(sources.value(source, id)?.words(false))
 }

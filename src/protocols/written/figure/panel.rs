@@ -9,7 +9,7 @@ use crate::model::picture::{
     CellState, Chip, FormerOwner, Journey, Key, Link, Matrix, MatrixCell, MatrixRow, NodeRing,
     Part, Ring, RingMember, Tick, Tile,
 };
-use stdx::{Say, phrase, worded};
+use stdx::{Phrase, Say, phrase};
 
 const TICKS_MAX: usize = 32;
 /// The most keys that are drawn. All are counted.
@@ -43,7 +43,11 @@ pub fn ring(sources: &Sources<'_>, call: Call<'_>, at: NodeId, order: &[u16]) ->
             let letters = text.chars().take(TICKS_MAX).map(String::from);
             letters.map(|letter| (Value::text(&letter), letter)).collect()
         }
-        _ => given.first(TICKS_MAX).iter().map(|it| (it.value.clone(), it.words(false))).collect(),
+        _ => given
+            .first(TICKS_MAX)
+            .iter()
+            .map(|it| (it.value.clone(), it.words(false).to_string()))
+            .collect(),
     };
     // The first tick that is not before a value.
     let tick_of = |datum: &Datum| {
@@ -68,7 +72,7 @@ pub fn ring(sources: &Sources<'_>, call: Call<'_>, at: NodeId, order: &[u16]) ->
     let was = |tick| {
         let old = owner(former.as_deref()?, tick);
         (old != 0 && old != owner(&members, tick))
-            .then(|| FormerOwner { text: worded!("was {0}’s", name(old)), colour: old })
+            .then(|| FormerOwner { text: phrase!("was {0}’s", name(old)), colour: old })
     };
     let mut ring = Ring::default();
     for (tick, (_, text)) in (0..).zip(&ticks) {
@@ -95,16 +99,16 @@ pub fn ring(sources: &Sources<'_>, call: Call<'_>, at: NodeId, order: &[u16]) ->
         .and_then(|(_, past)| Sources::new(&past, sources.program).value(call.text("keys")?, at));
     let are_old = !given.is_empty() && keys_before.is_some_and(|it| it.len() == given.len());
     ring.note = match moved.first().copied() {
-        None => "A key belongs to the next node clockwise.".to_owned(),
+        None => "A key belongs to the next node clockwise.".into(),
         Some((new, old)) if new != 0 && moved.iter().all(|it| *it == (new, old)) => match count {
-            1 if are_old => worded!("moves from {0} to {1}", name(old), name(new)),
-            _ if are_old => worded!("move from {0} to {1}", name(old), name(new)),
-            _ => worded!("in the arc that {0} took from {1}", name(new), name(old)),
+            1 if are_old => phrase!("moves from {0} to {1}", name(old), name(new)),
+            _ if are_old => phrase!("move from {0} to {1}", name(old), name(new)),
+            _ => phrase!("in the arc that {0} took from {1}", name(new), name(old)),
         },
-        Some(_) => "in the arcs that changed their owner".to_owned(),
+        Some(_) => "in the arcs that changed their owner".into(),
     };
     if !moved.is_empty() {
-        ring.title = worded!("{0} of {1|key|keys}", count, given.len());
+        ring.title = phrase!("{0} of {1|key|keys}", count, given.len());
     }
     Some(Ring { members, ..ring })
 }
@@ -138,7 +142,7 @@ pub fn chips(sources: &Sources<'_>, call: Call<'_>, panel: &Part, tiles: &mut [T
 }
 
 /// The arc that a node owns among the members that it knows (all, if it keeps no list), and its colour.
-fn arc(Ring { ticks, members, .. }: &Ring, known: &[u16], node: u16) -> Option<(String, u64)> {
+fn arc(Ring { ticks, members, .. }: &Ring, known: &[u16], node: u16) -> Option<(Phrase, u64)> {
     let mut members = members.clone();
     members.retain(|it| known.is_empty() || known.contains(&it.node));
     let members = &members[..];
@@ -146,9 +150,9 @@ fn arc(Ring { ticks, members, .. }: &Ring, known: &[u16], node: u16) -> Option<(
     let from = members.iter().map(|it| it.tick).max_by_key(|from| (*from < own.tick, *from))?;
     let [first, last] = [from + 1, own.tick].map(|tick| &ticks[tick as usize % ticks.len()].text);
     let text = match first == last {
-        _ if from == own.tick => "owns all keys".to_owned(),
-        true => worded!("owns {0}", last),
-        false => worded!("owns {0}–{1}", first, last),
+        _ if from == own.tick => "owns all keys".into(),
+        true => phrase!("owns {0}", last),
+        false => phrase!("owns {0}–{1}", first, last),
     };
     Some((text, own.colour))
 }
@@ -196,10 +200,9 @@ fn lost_tokens(sources: &Sources<'_>) -> Vec<(u64, NodeId)> {
     sources.since_all_down().filter_map(lost).collect()
 }
 
-fn matrix_cell(texts: &[&str], notes: &[&str], state: CellState) -> MatrixCell {
+fn matrix_cell(texts: &[&dyn Say], notes: &[&dyn Say], state: CellState) -> MatrixCell {
     let [texts, notes] = [texts, notes].map(|all| {
-        let mut kept: Vec<String> =
-            all.iter().filter(|it| !it.is_empty()).map(|it| (*it).to_owned()).collect();
+        let mut kept: Vec<Phrase> = all.iter().map(Say::said).filter(|it| !it.is_empty()).collect();
         kept.dedup();
         kept
     });
@@ -213,7 +216,7 @@ fn belief(datum: &Datum, name: &str) -> MatrixCell {
     let [text, note] =
         [word, 1 - word].map(|at| parts.get(at).map(|it| it.words(false)).unwrap_or_default());
     let is_named = !name.is_empty() && !note.is_empty();
-    let named = if is_named { worded!("{0} {1}", name, note) } else { String::new() };
+    let named = if is_named { Phrase::field(&name, &note) } else { Phrase::default() };
     matrix_cell(&[&text, &format!("{text:.4}")], &[&named, &note], CellState::Settled)
 }
 
@@ -221,13 +224,13 @@ fn belief(datum: &Datum, name: &str) -> MatrixCell {
 pub fn matrix(sources: &Sources<'_>, call: Call<'_>, source: &str) -> Matrix {
     let (seen, name) = (sources.seen, call.text("name").unwrap_or(""));
     let mut matrix = Matrix { name: name.to_owned(), ..Matrix::default() };
-    matrix.truth.heading = matrix_cell(&["in truth", "truth"], &[], CellState::Settled);
+    matrix.truth.heading = matrix_cell(&[&"in truth", &"truth"], &[], CellState::Settled);
     for id in seen.ids() {
-        let (node, about) = (id.to_string(), worded!("{0} {1}", "about", id));
+        let (node, about) = (id.to_string(), Phrase::field(&"about", &id));
         matrix.columns.push(matrix_cell(&[&about, &node], &[], CellState::Settled));
         matrix.truth.cells.push(match seen.node(id) {
-            Some(_) => matrix_cell(&["alive", "✓"], &[], CellState::Settled),
-            None => matrix_cell(&["crashed", "✗"], &[], CellState::Bad),
+            Some(_) => matrix_cell(&[&"alive", &"✓"], &[], CellState::Settled),
+            None => matrix_cell(&[&"crashed", &"✗"], &[], CellState::Bad),
         });
         let row = seen.node(id).and_then(|_| sources.value(source, id));
         let pairs: Vec<_> = (0..sources.count()).map_while(|at| row.as_ref()?.pair(at)).collect();
@@ -236,7 +239,7 @@ pub fn matrix(sources: &Sources<'_>, call: Call<'_>, source: &str) -> Matrix {
                 Some((_, datum)) => belief(datum, name),
                 None => matrix_cell(&[], &[], CellState::Missing),
             };
-        let heading = matrix_cell(&[&node], &["believes"], CellState::Settled);
+        let heading = matrix_cell(&[&node], &[&"believes"], CellState::Settled);
         matrix.rows.push(MatrixRow { heading, cells: seen.ids().map(cell).collect() });
     }
     colour_disagreements(&mut matrix.rows);

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use language::Value;
+use stdx::Phrase;
 
 use super::super::{Code, Written};
 use super::datum::Datum;
@@ -26,7 +27,7 @@ fn whole(datum: &Datum) -> Option<String> {
     match &datum.value {
         Value::Text(text) => Some(text.to_string()),
         Value::Object(_) => None,
-        _ => Some(datum.words(false)),
+        _ => Some(datum.words(false).to_string()),
     }
 }
 
@@ -44,8 +45,8 @@ fn step(datum: &Datum) -> Option<ScheduleStep> {
         _ => return None,
     };
     let kind = StepKind::of(&word)?;
-    let value =
-        whole(value).or_else(|| (kind == StepKind::Statement).then(|| value.words(false)))?;
+    let value = whole(value)
+        .or_else(|| (kind == StepKind::Statement).then(|| value.words(false).to_string()))?;
     Some(ScheduleStep {
         transaction: number(transaction)?,
         kind,
@@ -59,10 +60,10 @@ fn step(datum: &Datum) -> Option<ScheduleStep> {
 fn level_name(datum: &Datum) -> LevelName {
     match &datum.first(3)[..] {
         // A tuple that begins with a template is one phrase.
-        [family, name] if !family.words(false).contains('{') => {
+        [family, name] if !family.words(false).as_str().contains('{') => {
             LevelName { family: family.words(false), name: name.words(false) }
         }
-        _ => LevelName { family: String::new(), name: datum.words(false) },
+        _ => LevelName { family: Phrase::default(), name: datum.words(false) },
     }
 }
 
@@ -71,7 +72,7 @@ fn anomaly_test(datum: &Datum, setting: usize, options: &[Arc<str>]) -> Option<A
     let option = whole(option)?;
     let value = options.iter().position(|it| **it == option)? as u32;
     let actions = whole(order)?.bytes().map(|it| it.checked_sub(b'1')).collect::<Option<_>>()?;
-    Some(AnomalyTest { anomaly: whole(anomaly)?, setting: (setting, value), actions })
+    Some(AnomalyTest { anomaly: whole(anomaly)?.into(), setting: (setting, value), actions })
 }
 
 /// `None` if the source shows no schedule.

@@ -12,7 +12,7 @@ use crate::protocol::observation::RecentSteps;
 use crate::protocol::wording::{Event, Form, NodeStep, Wording, does, ignores, listed};
 use crate::protocol::{Answer, Fault, seen};
 use stdx::meter::Meter;
-use stdx::{Phrase, Say, phrase, wording};
+use stdx::{Phrase, Say, phrase};
 
 /// The longest template, in characters.
 const CHARS_MAX: usize = 200;
@@ -154,22 +154,21 @@ pub fn text(datum: &Datum, nodes: usize, depth: u8) -> Option<Phrase> {
         };
         template.push_str(&format!("{front}{{{}}}", values.len()));
         let words = match name {
-            "node" if value.object().is_some() => listed(value.nodes(nodes)).english(),
+            "node" if value.object().is_some() => listed(value.nodes(nodes)),
             "node" => {
                 listed(value.number().filter(|it| *it < nodes as u64).map(|it| NodeId(it as u16)))
-                    .english()
             }
             _ => {
                 let nested = depth.checked_sub(1).and_then(|depth| text(value, nodes, depth));
-                nested.map_or_else(|| value.words_within(false, 2), |it| it.english())
+                nested.unwrap_or_else(|| value.words_within(false, 2).into())
             }
         };
-        values.push(if words.is_empty() { "–".to_owned() } else { words });
+        values.push(if words.is_empty() { "–".into() } else { words });
         rest = back;
     }
     match &values[..] {
         [] => (parts.len() == 1 && !source.is_empty()).then(|| source.said()),
         [only] if template == "{0}" && rest.is_empty() => Some(only.said()),
-        _ => Some(wording::filled(&(template + rest), values).said()),
+        _ => Some(Phrase::filled((template + rest).into(), values)),
     }
 }

@@ -154,7 +154,7 @@ impl<'a> Sources<'a> {
     /// True if a node's role says that it leads.
     pub fn leads(&self, id: NodeId) -> bool {
         let role = view::role_field(self.program).and_then(|role| self.value(role, id));
-        role.is_some_and(|role| view::LEADS.contains(&&*role.words(false)))
+        role.is_some_and(|role| view::LEADS.contains(&role.words(false).as_str()))
     }
 
     /// The node that leads in the latest period.

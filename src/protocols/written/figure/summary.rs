@@ -5,14 +5,14 @@ use super::sources::{Sources, field_at};
 use super::tile::described;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::picture::{CellState, Tile};
-use stdx::worded;
+use stdx::{Phrase, phrase};
 
 /// The most groups of nodes that a caption has room for.
 const GROUPS_MAX: usize = 4;
 /// More nodes are counted, not named.
 const NAMES_MAX: u32 = 9;
 
-pub fn summary(sources: &Sources<'_>, tiles: &[Tile]) -> String {
+pub fn summary(sources: &Sources<'_>, tiles: &[Tile]) -> Phrase {
     let seen = sources.seen;
     let running: NodeSet = seen.ids().filter(|id| seen.node(*id).is_some()).collect();
     let honest: NodeSet = running.iter().filter(|id| !seen.disk(*id).is_liar).collect();
@@ -29,7 +29,7 @@ pub fn summary(sources: &Sources<'_>, tiles: &[Tile]) -> String {
         call.text("during").or(call.text("name")).is_none() && sources.field(source).is_none()
     });
     let span = |id: NodeId| Some(described(&sources.value(bar?.1, id)?).text);
-    let failure = |id: NodeId| Some(worded!("{0}: {1}", id, seen.node(id)?.failure.as_ref()?));
+    let failure = |id: NodeId| Some(phrase!("{0}: {1}", id, seen.node(id)?.failure.as_ref()?));
     let cards = || {
         let (roles, contents) = (groups(honest, &role), groups(honest, &content));
         // A role that all share tells less than what they hold.
@@ -43,34 +43,35 @@ pub fn summary(sources: &Sources<'_>, tiles: &[Tile]) -> String {
         .or_else(|| sentence(&groups(honest, &span)))
         .or_else(|| (bar.is_none() || view::role_field(sources.program).is_some()).then(cards)?)
         .unwrap_or_else(|| {
-            worded!("Running: {0} of {1|node|nodes}.", running.len(), seen.node_count())
+            phrase!("Running: {0} of {1|node|nodes}.", running.len(), seen.node_count())
         })
 }
 
 /// `None` unless a node leads, or has led lately.
-fn leadership(sources: &Sources<'_>, running: NodeSet) -> Option<String> {
+fn leadership(sources: &Sources<'_>, running: NodeSet) -> Option<Phrase> {
     let place = sources.field(view::role_field(sources.program)?)?;
     let leaders: NodeSet = running.iter().filter(|id| sources.leads(*id)).collect();
     let Some(leader) = leaders.iter().next() else {
         let has_led = sources.seen.changes().any(|(before, _, id)| {
-            field_at(&before, id, place).is_some_and(|it| view::LEADS.contains(&&*it.words(false)))
+            field_at(&before, id, place)
+                .is_some_and(|it| view::LEADS.contains(&it.words(false).as_str()))
         });
-        return has_led.then(|| "No node leads.".to_owned());
+        return has_led.then(|| "No node leads.".into());
     };
     if leaders.len() > 1 {
-        return Some(worded!("Several nodes claim to lead: {0}.", names(leaders)));
+        return Some(phrase!("Several nodes claim to lead: {0}.", names(leaders)));
     }
     let period = view::period_field(sources.program)
-        .and_then(|name| Some(worded!("{0} {1}", name, sources.value(name, leader)?.number()?)));
+        .and_then(|name| Some(Phrase::field(&name, &sources.value(name, leader)?.number()?)));
     Some(match period {
-        Some(period) => worded!("{0} leads {1}.", leader, period),
-        None => worded!("{0} leads.", leader),
+        Some(period) => phrase!("{0} leads {1}.", leader, period),
+        None => phrase!("{0} leads.", leader),
     })
 }
 
 /// The nodes of which the same words are said.
-fn groups(nodes: NodeSet, words: &dyn Fn(NodeId) -> Option<String>) -> Vec<(NodeSet, String)> {
-    let mut groups: Vec<(NodeSet, String)> = Vec::new();
+fn groups(nodes: NodeSet, words: &dyn Fn(NodeId) -> Option<Phrase>) -> Vec<(NodeSet, Phrase)> {
+    let mut groups: Vec<(NodeSet, Phrase)> = Vec::new();
     for id in nodes.iter() {
         let Some(said) = words(id).filter(|it| !it.is_empty()) else { continue };
         match groups.iter_mut().find(|(_, known)| *known == said) {
@@ -81,15 +82,15 @@ fn groups(nodes: NodeSet, words: &dyn Fn(NodeId) -> Option<String>) -> Vec<(Node
     groups
 }
 
-fn sentence(groups: &[(NodeSet, String)]) -> Option<String> {
-    let clauses = groups.iter().map(|(nodes, words)| worded!("{0}: {1}", names(*nodes), words));
-    let listed = clauses.take(GROUPS_MAX).reduce(|all, next| worded!("{0}; {1}", all, next))?;
-    Some(worded!("State of {0}.", listed))
+fn sentence(groups: &[(NodeSet, Phrase)]) -> Option<Phrase> {
+    let clauses = groups.iter().map(|(nodes, words)| phrase!("{0}: {1}", names(*nodes), words));
+    let listed = clauses.take(GROUPS_MAX).reduce(|all, next| phrase!("{0}; {1}", all, next))?;
+    Some(phrase!("State of {0}.", listed))
 }
 
-fn names(nodes: NodeSet) -> String {
+fn names(nodes: NodeSet) -> Phrase {
     if nodes.len() > NAMES_MAX {
-        return worded!("{0|node|nodes}", nodes.len());
+        return phrase!("{0|node|nodes}", nodes.len());
     }
-    nodes.iter().map(|id| id.to_string()).collect::<Vec<_>>().join(", ")
+    nodes.iter().map(|id| id.to_string()).collect::<Vec<_>>().join(", ").into()
 }

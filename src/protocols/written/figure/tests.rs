@@ -193,7 +193,7 @@ fn an_unclean_election_shows_the_truncated_record_and_the_former_watermark() {
         ]
     );
     let [decided] = &last.tiles[0].parts[..] else { panic!("the controller has only a table") };
-    assert_eq!(line(decided), "Values[leader n3, ISR n3]");
+    assert_eq!(line(decided), "[leader n3, ISR n3]");
     let [truncated, leading] = [1, 2].map(|node| &last.tiles[node].parts[0]);
     assert!(matches!(truncated, Part::Log(log) if log.offset == 1), "offsets begin at 0");
     assert_eq!(line(truncated), "offset[payment truncated (Gone)]");

@@ -12,7 +12,7 @@ use crate::model::picture::{
     Cell, CellState, Entry, Log, Outcome, Part, Row, STAND_INS, Tally, shorter,
 };
 use crate::protocols::parts;
-use stdx::worded;
+use stdx::{Phrase, Say, phrase};
 
 /// The last entries of a log are cells of their own; those before are one cell.
 pub const ENTRIES_MAX: usize = 16;
@@ -40,7 +40,7 @@ pub fn described(datum: &Datum) -> Cell {
     let is_value = !datum.is_tuple() || super::label::phrase(datum, &|_| None).is_some();
     let parts = if is_value { vec![datum.clone()] } else { datum.first(4) };
     let words = |place: usize| parts.get(place).map(|part| part.words(false)).unwrap_or_default();
-    let state = STATES.iter().find(|(word, _)| *word == words(2)).map(|(_, state)| *state);
+    let state = STATES.iter().find(|(word, _)| words(2) == *word).map(|(_, state)| *state);
     let colour = parts.get(3).and_then(Datum::number).map_or(0, |it| it.min(u32::MAX.into()));
     Cell { note: words(1), ..Cell::new(words(0), colour, state.unwrap_or_default()) }
 }
@@ -52,8 +52,9 @@ fn described_entry(datum: &Datum) -> Entry {
 
 fn described_row(datum: &Datum) -> Row {
     let Cell { text, note, colour, state, .. } = described(datum);
-    let outcome =
-        outcome(&text).or(outcome(&note)).filter(|_| state == CellState::Settled && colour == 0);
+    let outcome = outcome(text.as_str())
+        .or(outcome(note.as_str()))
+        .filter(|_| state == CellState::Settled && colour == 0);
     Row { text, note, colour, state, outcome, ..Row::default() }
 }
 
@@ -70,7 +71,7 @@ pub fn outcome(word: &str) -> Option<Outcome> {
 fn entry(datum: &Datum, periods: Option<&str>) -> Entry {
     // Entries are put into words for many steps back, so only their top is.
     if !datum.has_parts() {
-        return Entry::new(0, datum.words_within(false, 1), 0, CellState::Settled);
+        return Entry::new(0, datum.words_within(false, 1).into(), 0, CellState::Settled);
     }
     let parts = datum.first(6);
     let period = parts.first().and_then(Datum::number).filter(|_| periods.is_some());
@@ -79,10 +80,10 @@ fn entry(datum: &Datum, periods: Option<&str>) -> Entry {
         rest.map(|it| it.words_within(false, 1)).filter(|it| !it.is_empty()).collect();
     let colour = period.unwrap_or(0).min(u32::MAX.into());
     // Period 0 has no colour that could tell it.
-    let note = periods.filter(|_| period == Some(0)).map(|name| worded!("{0} {1}", name, 0));
+    let note = periods.filter(|_| period == Some(0)).map(|name| Phrase::field(&name, &0));
     Entry {
         note: note.unwrap_or_default(),
-        ..Entry::new(0, words.join(" · "), colour, CellState::Settled)
+        ..Entry::new(0, words.join(" · ").into(), colour, CellState::Settled)
     }
 }
 
@@ -142,7 +143,7 @@ pub fn log(sources: &Sources<'_>, id: NodeId) -> Option<Log> {
         if !lost.is_empty() {
             for old in lost {
                 let note = if old.first > log.len() as u64 { "truncated" } else { "" }.to_owned();
-                part.entries.push(Entry { state: CellState::Gone, note, ..old });
+                part.entries.push(Entry { state: CellState::Gone, note: note.into(), ..old });
             }
             break;
         }
@@ -154,27 +155,30 @@ pub fn log(sources: &Sources<'_>, id: NodeId) -> Option<Log> {
 /// `name = value`; of a long collection, its keys or its size. What clients have written is not offered for
 /// translation.
 fn row(name: &str, datum: &Datum, is_nodes: bool, is_data: bool, is_design: bool) -> Row {
-    let equation = |words: &str| match is_data {
-        true => format!("{name} = {words}"),
-        false => worded!("{0} = {1}", name, words),
+    let equation = |words: &dyn Say| match is_data {
+        true => format!("{name} = {}", words.said()).into(),
+        false => phrase!("{0} = {1}", name, words),
     };
     let words = datum.words(is_nodes);
     if words.is_empty() {
-        return parts::row(&equation("–"), "", 0, CellState::Missing);
+        return parts::row(equation(&"–"), "", 0, CellState::Missing);
     }
-    let outcome = outcome(&words).filter(|_| !is_data);
+    let outcome = outcome(words.as_str()).filter(|_| !is_data);
     // Without a comma, a design's collection would pass for its one member.
     let mut text = equation(&match datum.object().filter(|_| is_design && datum.len() == 1) {
-        Some(Object::List(_)) => format!("[{words}]"),
-        Some(set) if set.is_set() => format!("{{{words}}}"),
+        Some(Object::List(_)) => format!("[{words}]").into(),
+        Some(set) if set.is_set() => format!("{{{words}}}").into(),
         _ => words,
     });
-    if text.chars().count() > ROW_CHARS_MAX && datum.object().is_some() && !datum.has_parts() {
-        text = worded!("{0}: {1} in all", name, datum.len());
+    if text.as_str().chars().count() > ROW_CHARS_MAX
+        && datum.object().is_some()
+        && !datum.has_parts()
+    {
+        text = phrase!("{0}: {1} in all", name, datum.len());
         if datum.is_dictionary() && datum.len() <= KEYS_MAX {
             let keys = (0..KEYS_MAX).map_while(|place| Some(datum.pair(place)?.0.words(false)));
-            let listed = worded!("{0}: keys {1}", name, keys.collect::<Vec<_>>().join(", "));
-            if listed.chars().count() <= ROW_CHARS_MAX {
+            let listed = phrase!("{0}: keys {1}", name, Phrase::join(keys.collect(), ", "));
+            if listed.as_str().chars().count() <= ROW_CHARS_MAX {
                 text = listed;
             }
         }
@@ -250,7 +254,7 @@ pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
             (Some(datum), _) if datum.is_dictionary() && (is_alone || field.is_none()) => {
                 rows += ROWS;
                 cells.extend(last(&datum).iter().map(|(key, it)| {
-                    row(&key.words(false), it, false, field.is_some(), is_design)
+                    row(key.words(false).as_str(), it, false, field.is_some(), is_design)
                 }));
             }
             (Some(datum), None) if datum.object().is_some() => {
@@ -264,7 +268,7 @@ pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
                 let is_lost = sources.seen.node(id).is_none()
                     && field.is_some_and(|place| !sources.program.fields[place].is_durable);
                 cells.push(match is_lost {
-                    true => parts::row(&worded!("{0} = {1}", name, "–"), "", 0, CellState::Missing),
+                    true => parts::row(&phrase!("{0} = {1}", name, "–"), "", 0, CellState::Missing),
                     false => {
                         row(name, &datum, is_nodes && !datum.is_dictionary(), false, is_design)
                     }
@@ -290,7 +294,8 @@ pub fn tally(sources: &Sources<'_>, id: NodeId) -> Option<Tally> {
     for (call, source) in sources.calls("tally") {
         let name = call.text("name").unwrap_or(source).to_owned();
         let voters = super::members(sources, source, id);
-        let tally = Tally { name, count: voters.len() as u32, voters, ..Tally::default() };
+        let tally =
+            Tally { name: name.into(), count: voters.len() as u32, voters, ..Tally::default() };
         if tally.count > 0 {
             let computed = || sources.value(call.text("need")?, id)?.number();
             let count = sources.count() as u64;

@@ -16,6 +16,7 @@ import { addRun } from "./run.js";
  * @typedef {{diagram: WhyDiagram, chart: LaneChart, x: (at: number) => number, margin: number}} Section
  * @typedef {TextStyle & {key: string, text: string}} Paragraph
  * @typedef {ReturnType<typeof whyLayout>} WhyLayout
+ * @typedef {WhyLayout["columns"][number]} WhyColumn
  */
 
 const variantOf = (/** @type {number} */ width) =>

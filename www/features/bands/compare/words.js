@@ -9,7 +9,7 @@ import { lookUp } from "../../../i18n/i18n.js";
  */
 
 /** @param {Page} page @param {Side} side @param {string} text of the side's protocol */
-export const said = (page, { protocol }, text) => page.translators[protocol]?.say(text) ?? text;
+export const said = (page, { protocol }, text) => page.translators[protocol]?.translated(text) ?? text;
 
 /** The name of a setting, rule or invariant. @param {Page} page @param {Side} side @param {string} id */
 export const nameOf = (page, { protocol }, id) => plain(id, { names: page.translators[protocol]?.names });

@@ -75,7 +75,7 @@ fn compare(history: &History) -> bool {
         let is_right = match &judged {
             Judged::Holds(_) => allowed.contains(&level),
             Judged::Broken(finding) => {
-                is_searched |= finding.explanation.contains("Every other order");
+                is_searched |= finding.explanation.as_str().contains("Every other order");
                 let is_broken = |level| matches!(transactions.judge(level), Judged::Broken(_));
                 let mut excluded = finding.excludes.iter().chain([&level]);
                 excluded.all(|level| !allowed.contains(level) && is_broken(*level))
@@ -194,5 +194,5 @@ fn a_reader_between_two_transactions_does_not_hide_the_order_of_their_session() 
     let Judged::Broken(finding) = Transactions::new(&history).unwrap().judge(level) else {
         panic!()
     };
-    assert_eq!((&*finding.name, &*finding.culprits), ("G-single-process", &[0, 2][..]));
+    assert_eq!((finding.name.as_str(), &*finding.culprits), ("G-single-process", &[0, 2][..]));
 }

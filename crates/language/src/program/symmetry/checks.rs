@@ -8,7 +8,7 @@ use super::types::{
 use super::walk::Walk;
 use crate::problem::Problem;
 use crate::value::Graph;
-use stdx::worded;
+use stdx::phrase;
 
 /// A dependence between types.
 #[derive(Clone, Copy)]
@@ -151,7 +151,7 @@ impl Walk<'_> {
         let mut all: Vec<_> = failed.chain(in_loops).collect();
         let first = all.iter().map(|(kind, ..)| *kind).min();
         all.retain(|(kind, ..)| Some(*kind) == first);
-        let text = |why| worded!("“symmetric=True” refuses code that tells nodes apart: {0}", why);
+        let text = |why| phrase!("“symmetric=True” refuses code that tells nodes apart: {0}", why);
         all.into_iter().map(|(_, spot, why)| Problem { spot, text: text(why) }).collect()
     }
 

@@ -85,7 +85,8 @@ fn lines_and_values_are_those_of_settrace() {
     let seeded = (0..300).map(|seed| generated(seed).replace("list(s)", "sorted(s)"));
     for source in written.chain(seeded) {
         let trace = traced(&source);
-        let error = trace.lines.iter().find_map(|line| line.error.as_deref());
+        let error =
+            trace.lines.iter().find_map(|line| line.error.as_ref().map(stdx::Phrase::as_str));
         let all: String = trace.lines.iter().map(literal).collect();
         // Python has none of our bounds.
         if !all.contains('…')
@@ -148,7 +149,7 @@ fn an_endless_loop_keeps_its_ends_and_a_visit_of_each_line() {
     assert_eq!(trace.lines.len(), LINES_MAX + 1);
     let position = trace.lines.iter().position(|line| line.line == 10).unwrap();
     assert_eq!(position + trace.lines[position].skipped, 4 * 9000);
-    assert!(trace.lines[LINES_MAX].error.as_ref().unwrap().contains("100000 steps"));
+    assert!(trace.lines[LINES_MAX].error.as_ref().unwrap().as_str().contains("100000 steps"));
     assert_eq!(last_line("[print(a) for a in range(9000)]").effects.len(), EFFECTS_MAX);
 }
 

@@ -1,6 +1,7 @@
 //! The status that each worker sends to all after a round. All add up the same, and so decide alike.
 
 use serde::{Deserialize, Serialize};
+use stdx::Phrase;
 
 use crate::cli::progress::Interruption;
 use crate::explore::{Finding, Pruned};
@@ -61,6 +62,6 @@ struct PrunedFields {
 #[derive(Serialize, Deserialize)]
 #[serde(remote = "Finding")]
 enum FindingFields {
-    Violation { property: String, why: String },
+    Violation { property: String, why: Phrase, goal: Option<u32> },
     Goal,
 }

@@ -46,7 +46,7 @@ pub(super) fn page(
     let word = conclusion.outcome().word();
     paragraph(&mut html, conclusion, &format!("{word}: {}", conclusion.summary()));
     for omission in conclusion.omitted() {
-        let _ = writeln!(html, "<p>{}</p>", escaped(&omission.text));
+        let _ = writeln!(html, "<p>{}</p>", escaped(omission.text.as_str()));
     }
     html += "<p class=\"key\"><span>operation</span><span class=\"of-point\">takes effect</span>\
              <span class=\"of-open\">never returned</span><span class=\"of-unplaced\">not reached</span>\
@@ -100,7 +100,7 @@ fn section(html: &mut String, content: &Content, check: &Check, facts: &str, has
         let also = anomaly.also.map_or(String::new(), |also| format!(" ({also})"));
         let (name, excludes) = (&anomaly.name, anomaly.excludes.join(", "));
         let _ = writeln!(html, "<p class=\"soft\">{name}{also} excludes {excludes}.</p>");
-        *html += &anomaly.cycle(recorded, line).markup;
+        *html += &anomaly.cycle(recorded, &|number| line(number).into()).markup;
     }
     let (orders, culprits): (&[Order], &[u32]) = match verdict {
         Verdict::Holds(orders) => (orders, &[]),

@@ -106,7 +106,7 @@ fn a_callout_points_at_a_card_that_is_drawn() {
 fn a_forgotten_decision_is_marked_as_lost() {
     let coordinator = &shipped("two_phase_commit/forgotten-decision", 12).tiles[0];
     assert_eq!(steps(&coordinator.parts), [Lost, Lost, Pending]);
-    assert_eq!((answers(coordinator), &*coordinator.status[0]), (0, "has no record of T1"));
+    assert_eq!((answers(coordinator), coordinator.status[0].as_str()), (0, "has no record of T1"));
 }
 
 #[test]
@@ -131,18 +131,18 @@ fn claims(picture: &Picture, node: NodeId) -> Vec<String> {
         claims.extend((tile.leads == Some(true)).then(|| "leads".to_owned()));
         for part in &tile.parts {
             match part {
-                Part::Tally(tally) if tally.count > 0 => claims.push(tally.name.clone()),
+                Part::Tally(tally) if tally.count > 0 => claims.push(tally.name.to_string()),
                 Part::Track(track) => {
                     let finished =
                         track.steps.iter().filter(|it| matches!(it.state, Done | Failed));
-                    claims.extend(finished.map(|it| it.text.clone()));
+                    claims.extend(finished.map(|it| it.text.to_string()));
                 }
                 _ => {}
             }
         }
         let rows = tile.rows().iter().map(|it| (it.state, &it.text));
         let cells = rows.chain(tile.entries().iter().map(|it| (it.state, &it.text)));
-        claims.extend(cells.filter(|it| it.0 == CellState::Settled).map(|it| it.1.clone()));
+        claims.extend(cells.filter(|it| it.0 == CellState::Settled).map(|it| it.1.to_string()));
     }
     claims
 }
@@ -324,7 +324,7 @@ fn a_written_value_is_not_parsed_as_a_label() {
     );
     let entry = picture.tiles[0].entries().last().unwrap();
     assert_eq!(
-        (Vec::from_iter(entry.shorter.iter().map(|it| &*it.text)), entry.is_no_op),
+        (Vec::from_iter(entry.shorter.iter().map(|it| it.as_str())), entry.is_no_op),
         (vec!["a·no-op"], false)
     );
 }
@@ -412,19 +412,22 @@ fn shorter_texts_keep_the_value() {
     for (text, expected) in
         [("x=tea", &["tea"][..]), ("put · x = 5", &["x = 5", "5"]), ("x?", &[]), ("+5", &[])]
     {
-        let mut entry = Entry::new(1, text.to_owned(), 1, CellState::Open);
+        let mut entry = Entry::new(1, text.into(), 1, CellState::Open);
         shorter::parse_entry(&mut entry);
-        assert_eq!(Vec::from_iter(entry.shorter.iter().map(|it| &*it.text)), expected);
+        assert_eq!(Vec::from_iter(entry.shorter.iter().map(|it| it.as_str())), expected);
     }
     for (text, note, expected) in [
         ("v1 · x = tea", "dirty", ("v1 · x = tea", "")),
         ("promised", "11", ("pro.", "11")),
         ("chain", "n1 n2 n3", ("chain", "n1 +2")),
     ] {
-        let mut row = Row { text: text.to_owned(), note: note.to_owned(), ..Row::default() };
+        let mut row = Row { text: text.into(), note: note.into(), ..Row::default() };
         shorter::parse_row(&mut row);
         shorter::shorten_row(&mut row);
-        assert_eq!(row.shorter.last().map(|it| (&*it.text.text, &*it.note.text)), Some(expected));
+        assert_eq!(
+            row.shorter.last().map(|it| (it.text.as_str(), it.note.as_str())),
+            Some(expected)
+        );
     }
 }
 
