@@ -11,9 +11,9 @@ mod workload;
 use std::fmt::Write;
 use std::time::Instant;
 
-use consensus_playground::scenario::text;
-use consensus_playground::scenario::transcript::play;
-use consensus_playground::timeline::{BranchId, Timeline};
+use consensus_playground::internals::scenario::text;
+use consensus_playground::internals::scenario::transcript::play;
+use consensus_playground::internals::timeline::{BranchId, Timeline};
 use workload::ACTIONS;
 
 const ROUNDS: usize = 9;

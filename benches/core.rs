@@ -9,11 +9,10 @@ use std::time::{Duration, Instant};
 
 use criterion::{BatchSize, Criterion};
 
-use consensus_playground::page::session::Session;
-use consensus_playground::scenario::{link, presets, text};
-use consensus_playground::timeline::{BranchId, Timeline};
-use consensus_playground::world::Schedule;
-use consensus_playground::world::World;
+use consensus_playground::internals::page::session::Session;
+use consensus_playground::internals::scenario::{link, presets, text};
+use consensus_playground::internals::timeline::{BranchId, Timeline};
+use consensus_playground::internals::world::{Schedule, World};
 
 /// After so many actions a run is still short.
 const EARLY: u64 = 1_000;

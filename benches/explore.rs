@@ -18,8 +18,10 @@ mod same_worlds;
 use std::sync::OnceLock;
 use std::time::Instant;
 
-use consensus_playground::explore::{Breadth, Progress, Request, Worlds, searchable, worlds_after};
-use consensus_playground::scenario::{Scenario, text};
+use consensus_playground::internals::explore::{
+    Breadth, Progress, Request, Worlds, searchable, worlds_after,
+};
+use consensus_playground::internals::scenario::{Scenario, text};
 use same_worlds::Same;
 use stateright::{Checker, Model};
 
@@ -120,7 +122,7 @@ impl Space {
     }
 
     fn request(&self) -> String {
-        let reductions = consensus_playground::explore::Reductions::NAMES;
+        let reductions = consensus_playground::internals::explore::Reductions::NAMES;
         let off = reductions.iter().filter(|_| self.is_whole).map(|name| format!("no {name}\n"));
         self.request.to_owned() + &off.collect::<String>()
     }

@@ -29,58 +29,77 @@
 //! assert!(matches!(api::check_history(history, "linearizable")?, Verdict::Violated { .. }));
 //! # Ok::<(), api::Error>(())
 //! ```
-//!
-//! Programs that use other modules of a released version keep compiling, but those modules are not documented
-//! here. `docs/stability.md` in the repository says what is stable.
+
+// The page's module and the command each use a part of the crate. A build with `internals` reports unused code.
+#![cfg_attr(not(feature = "internals"), allow(dead_code, unused_imports))]
 
 // The page's module has no use for it, and loads protocols in another way.
 #[cfg(not(target_arch = "wasm32"))]
 pub mod api;
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
-pub mod check;
+mod check;
 #[cfg(not(target_arch = "wasm32"))]
 mod cli;
-#[doc(hidden)]
-pub mod course;
+mod course;
 mod design_table;
-#[doc(hidden)]
-pub mod experiments;
-#[doc(hidden)]
-pub mod explore;
-#[doc(hidden)]
-pub mod history;
-#[doc(hidden)]
-pub mod input;
-#[doc(hidden)]
-pub mod lazy_modules;
-#[doc(hidden)]
-pub mod model;
-#[doc(hidden)]
-pub mod page;
-#[doc(hidden)]
-pub mod protocol;
-#[doc(hidden)]
-#[allow(rustdoc::private_intra_doc_links)] // Its modules are read with `--document-private-items`.
-pub mod protocols;
-#[doc(hidden)]
-pub mod scenario;
+mod experiments;
+mod explore;
+mod history;
+mod input;
+mod lazy_modules;
+mod model;
+mod page;
+mod protocol;
+mod protocols;
+mod scenario;
 mod sentence;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod situation;
 #[cfg(test)]
 mod testing;
+mod timeline;
+mod why;
+mod world;
+
+/// The private modules, for this repository's integration tests and benchmarks.
+#[cfg(feature = "internals")]
 #[doc(hidden)]
-pub mod timeline;
-#[doc(hidden)]
-pub mod why;
-#[doc(hidden)]
-pub mod world;
+pub mod internals {
+    macro_rules! open {
+        ($($module:ident),*) => {$(
+            pub mod $module {
+                pub use crate::$module::*;
+            }
+        )*};
+    }
+
+    #[cfg(not(target_arch = "wasm32"))]
+    open!(check);
+    open!(
+        course,
+        experiments,
+        explore,
+        history,
+        input,
+        lazy_modules,
+        model,
+        page,
+        protocol,
+        protocols
+    );
+    open!(scenario, timeline, why, world);
+}
+
+/// The manual's example runs as a test.
+#[cfg(doctest)]
+#[doc = include_str!("../docs/rust-api.md")]
+struct Manual;
 
 // The helpers of `testing` name the crate as integration tests do.
 #[cfg(test)]
 extern crate self as consensus_playground;
 
+// For the binary, which embeds the page's files.
 #[cfg(not(target_arch = "wasm32"))]
 #[doc(hidden)]
 pub use cli::run_command_line;

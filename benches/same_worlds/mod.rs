@@ -4,10 +4,10 @@
 
 use std::hash::{Hash, Hasher};
 
-use consensus_playground::explore::{Budget, BudgetedEvent, Plan};
-use consensus_playground::model::action::{Action, ActionKind};
-use consensus_playground::model::ids::{ClientId, NodeId};
-use consensus_playground::world::{Status, World};
+use consensus_playground::internals::explore::{Budget, BudgetedEvent, Plan};
+use consensus_playground::internals::model::action::{Action, ActionKind};
+use consensus_playground::internals::model::ids::{ClientId, NodeId};
+use consensus_playground::internals::world::{Status, World};
 use stateright::Model;
 
 /// A world with what may still happen, compared by its public fingerprint.

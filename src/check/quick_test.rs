@@ -27,7 +27,6 @@ type Deadline<'a> = &'a dyn Fn() -> Option<Phrase>;
 type Tested = Result<QuickTest, Conclusion>;
 
 /// The result of a quick test.
-#[non_exhaustive]
 pub struct QuickTest {
     /// The verdict. If it holds, its summary names the method.
     pub conclusion: Conclusion,

@@ -39,8 +39,8 @@ pub(crate) use request::kind_of_offer;
 pub(crate) use request::leads;
 pub(crate) use request::liveness::{difference, expect_no_answer};
 pub use request::{
-    ANSWERED, CONVERGED, Goal, Hunt, OFFERS_MAX, Plan, Properties, Reductions, Request,
-    SearchOptions, UNREPAIRED, WAIT_MS, goal_of, hunt, hunts, options,
+    ANSWERED, CONVERGED, Goal, Hunt, Plan, Properties, Reductions, Request, SearchOptions,
+    UNREPAIRED, goal_of, hunt, hunts, options,
 };
 pub(crate) use request::{LIVENESS, budgeted_event_of};
 #[cfg(not(target_arch = "wasm32"))]

@@ -97,7 +97,7 @@ impl BudgetedEvent {
 pub struct Budget([u8; KINDS.len()]);
 
 impl Hash for Budget {
-    /// Without liars the hash is that of earlier versions, so that a search with a seed finds the same run.
+    /// A count of zero liars is left out, so that the seeds in stored tasks find their runs.
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         let kinds = BudgetedEvent::Liar as usize + usize::from(self.of(BudgetedEvent::Liar) > 0);
         self.0[..kinds].hash(hasher);

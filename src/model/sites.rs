@@ -9,8 +9,10 @@ pub(crate) const SITES_MAX: u8 = 32;
 /// The most characters of a site's name.
 pub(crate) const NAME_CHARS_MAX: usize = 40;
 
+/// A data centre, with its nodes and clients.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Site {
+    /// As scenarios write it.
     pub name: String,
     /// Nodes and clients.
     pub members: EndpointSet,
@@ -41,6 +43,7 @@ impl Sites {
         self.iter().fold(EndpointSet::default(), |all, site| all.union(site.members))
     }
 
+    /// The round trip between two sites, by their indices.
     pub fn round_trip_ms(&self, one: usize, other: usize) -> Option<u32> {
         self.get(one.max(other))?.round_trips.get(one.min(other)).copied()
     }

@@ -14,7 +14,6 @@ pub(crate) const RANDOM_OUTCOMES_MAX: u16 = 16;
 
 /// A choice that a handler has made.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct ChoiceMade {
     /// The node that made it.
     pub node: NodeId,

@@ -180,11 +180,6 @@ impl Store {
         self.values.get(key).map_or(Outcome::Absent, |value| Outcome::Found(value.clone()))
     }
 
-    /// Sets a value without a client, as the beginning of a scenario does.
-    pub fn set(&mut self, key: &Text, value: &Text) {
-        self.values.insert(key.clone(), value.clone());
-    }
-
     /// Its content for a person: values, then queues, then locks, each in order.
     pub fn fields(&self) -> Vec<Field> {
         let mut fields: Vec<Field> =

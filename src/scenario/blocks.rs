@@ -1,6 +1,6 @@
 //! The blocks of a scenario's text: its moves, challenges, setbacks and jobs, and its table of designs.
 //!
-//! They change no run, and the released [`Scenario`] has no field for them. So they travel beside the
+//! They change no run, so they are no part of a [`Scenario`]. They travel beside the
 //! scenario as text, which `course::play` and `design_table` read.
 
 use super::line_reader::{Line, Lines, Parsed};

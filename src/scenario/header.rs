@@ -225,7 +225,7 @@ pub(super) fn finish(scenario: &Scenario, places: HeaderPlaces) -> Parsed<()> {
     }
 }
 
-/// Reads the parts of a line, in any order; released scenarios may have none. `read` takes a part by its
+/// Reads the parts of a line, in any order; stored scenarios may have none. `read` takes a part by its
 /// first word, or says that it knows none.
 fn each_part<'a>(
     line: &mut Line<'a>,

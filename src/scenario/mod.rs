@@ -238,7 +238,7 @@ impl Scenario {
         };
         let mut config = Config { definition, ..default_config(sheet) };
         config.nodes = config.design().and_then(|design| design.nodes).unwrap_or(config.nodes);
-        // Links rely on the defaults, so only declarations that no released source has may change them.
+        // Links rely on the defaults, so only declarations that no stored source has may change them.
         let is_declared = config.module().is_some()
             || config.scripted().is_some()
             || config.design().is_some_and(|it| it.nodes.is_some() || it.budget.is_some());

@@ -19,7 +19,7 @@ pub struct Preset {
 }
 
 impl Preset {
-    /// False for a released scenario that has a successor. It keeps its name, but no list offers it.
+    /// False for a scenario that has a successor. Stored links name it, but no list offers it.
     pub fn is_listed(&self) -> bool {
         let (folder, name) = self.id.split_once('/').unwrap_or_default();
         let unlisted =

@@ -1,11 +1,11 @@
 //! The text that people write: one thing a line, in the words of the page.
 //!
 //! ```
-//! use consensus_playground::scenario::text;
+//! use consensus_playground::internals::scenario::text;
 //!
 //! let scenario = text::parse("protocol raft\nnodes 3\nrun 400\nexpect leader n1")?;
 //! assert_eq!(text::print(&text::parse(&text::print(&scenario))?), text::print(&scenario));
-//! # Ok::<(), consensus_playground::scenario::TextError>(())
+//! # Ok::<(), consensus_playground::internals::scenario::TextError>(())
 //! ```
 //!
 //! The header comes first (`protocol`, `title`, `nodes`, `seed`, `network`, `set`, `without` …),
@@ -16,4 +16,4 @@ pub(crate) use super::parse::parse_steps;
 pub use super::parse::{parse, parse_with_lines};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use super::parse::{parse_native, parse_next_steps};
-pub use super::print::{print, print_network, print_step};
+pub use super::print::{print, print_step};

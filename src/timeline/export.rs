@@ -104,22 +104,6 @@ impl Timeline {
         });
         lengths.next().unwrap_or(0)
     }
-
-    /// The scenario with every stretch that counts actions told by the clock instead: another
-    /// protocol takes another number of actions for the same time.
-    pub fn by_the_clock(&self) -> Scenario {
-        let mut scenario = self.scenario.clone();
-        if scenario.pace.schedule() != Schedule::ByTime {
-            return scenario;
-        }
-        for (step, (_, end)) in scenario.steps.iter_mut().zip(&self.ranges) {
-            if matches!(step, Step::Steps(_)) {
-                let last = end.checked_sub(1).and_then(|last| self.event(BranchId(0), last));
-                *step = Step::At(last.map_or(0, |event| event.at_ms));
-            }
-        }
-        scenario
-    }
 }
 
 /// Turns actions into steps.

@@ -56,7 +56,6 @@ const REDUCTION_WORK_MAX: u64 = 80_000_000;
 
 /// The sample of an analysis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Options {
     /// The futures of each step; a costly run gets fewer.
     pub futures: u32,

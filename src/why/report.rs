@@ -9,7 +9,6 @@ use stdx::Phrase;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyReport"))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct Report {
     /// The id of the invariant or consistency model, or `liveness`.
     pub property: String,
@@ -28,7 +27,6 @@ pub struct Report {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyRun"))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct RunReport {
     /// False for the run that was given.
     pub is_reduced: bool,
@@ -92,7 +90,6 @@ impl RunReport {
 /// The futures of one step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyShare"))]
-#[non_exhaustive]
 pub struct Share {
     /// The step.
     pub step: u32,
@@ -116,7 +113,6 @@ impl Share {
 /// A rise of the curve at one step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyJump"))]
-#[non_exhaustive]
 pub struct Jump {
     /// The step.
     pub step: u32,
@@ -133,7 +129,6 @@ pub struct Jump {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyDistance"))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct Distance {
     /// The step.
     pub step: u32,
@@ -146,7 +141,6 @@ pub struct Distance {
 /// A rule that was off.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyMissingRule"))]
-#[non_exhaustive]
 pub struct MissingRule {
     /// The step at which it would have decided; in a stall, that may be after [`RunReport::length`].
     pub step: u32,
@@ -159,7 +153,6 @@ pub struct MissingRule {
 
 /// The events of a run up to its violation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Events {
     /// The names of the nodes, and then those of the clients.
     pub lanes: Vec<String>,
@@ -182,7 +175,6 @@ impl Events {
 /// One step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct Event {
     /// Its lane; `None` for the network and for waits.
     pub lane: Option<usize>,
@@ -219,7 +211,6 @@ impl Event {
 /// A message. It is in the causal past if the step of its arrival is.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct Message {
     /// The lane of its sender.
     pub from: usize,
@@ -240,7 +231,6 @@ pub struct Message {
 /// A run that is close to the failing one and avoids the violation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyEscape"))]
-#[non_exhaustive]
 pub struct Escape {
     /// The number of steps that it shares with the failing run.
     pub from: u32,

@@ -24,7 +24,6 @@ const RULE_WORK_MAX: u64 = 10_000_000;
 /// A rule with which a replay of the run avoids the violation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Remedy {
     /// The rule's id.
     pub rule: String,

@@ -36,7 +36,7 @@ mod timers;
 pub(crate) mod tracing;
 pub mod workload;
 
-pub use client::{Client, OpenOperation};
+pub use client::Client;
 pub use config::{
     ClientConditions, ClockConditions, Config, LinkConditions, WorkloadConditions, bounds,
 };
@@ -46,8 +46,7 @@ pub(crate) use explored::{
     SplitWorld,
 };
 pub use info::{
-    ClientInfo, MessageInfo, REPLY_KIND, REQUEST_KIND, SetupError, TimerInfo, kind_name,
-    kind_of_name,
+    MessageInfo, REPLY_KIND, REQUEST_KIND, SetupError, TimerInfo, kind_name, kind_of_name,
 };
 use members::WorldMembers;
 pub(crate) use network::{Envelope, Network, Payload};

@@ -85,7 +85,7 @@ pub(crate) struct Network {
     /// The number of messages under way to each node, and then to each client.
     waiting: Vec<u16>,
     /// The endpoints that each node cannot reach. Rows for clients follow only as far as they are needed,
-    /// which keeps the fingerprints of released runs.
+    /// which keeps the fingerprints in stored links.
     cuts: Arc<Vec<EndpointSet>>,
     next_id: u32,
     /// The sum of the scrambled hashes of all messages in flight: the same for every order.

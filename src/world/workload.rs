@@ -93,11 +93,12 @@ impl Workload {
     }
 
     /// The operation that a client calls after `count` others.
-    pub fn operation(&self, seed: u64, client: ClientId, count: u32, clients: u8) -> Operation {
+    #[cfg(test)]
+    fn operation(&self, seed: u64, client: ClientId, count: u32, clients: u8) -> Operation {
         (self.make)(&Turn { seed, client, count, clients, writes_amounts: false })
     }
 
-    /// As [`Workload::operation`], with values that the world's protocol accepts.
+    /// The operation that a client calls after `count` others, with values that the world's protocol accepts.
     pub(crate) fn operation_in(&self, world: &World, client: ClientId, count: u32) -> Operation {
         let Config { seed, clients, ref definition, .. } = *world.config();
         let writes_amounts = definition.is_none() && world.sheet().operations == bank::OPERATIONS;

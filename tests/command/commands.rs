@@ -10,8 +10,8 @@ use std::time::Duration;
 use crate::common::command::{complains, concise, ends, json, playground};
 use crate::common::scratch::Scratch;
 use crate::common::tier::sample;
-use consensus_playground::scenario::blocks::Blocks;
-use consensus_playground::scenario::{presets, text};
+use consensus_playground::internals::scenario::blocks::Blocks;
+use consensus_playground::internals::scenario::{presets, text};
 use serde_json::Value;
 
 fn shipped(id: &str) -> String {

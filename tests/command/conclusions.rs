@@ -2,7 +2,7 @@
 //! failure.
 
 use consensus_playground::api::Run;
-use consensus_playground::protocols::REGISTRY;
+use consensus_playground::internals::protocols::REGISTRY;
 use serde_json::Value;
 
 use crate::common::command::{ends, json, playground};

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use consensus_playground::scenario::text;
+use consensus_playground::internals::scenario::text;
 
 use crate::common::command::{complains, ends, json};
 

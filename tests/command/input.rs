@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 
 use crate::common::command::{complains, concise, ends, json, playground};
 use crate::common::scratch::Scratch;
-use consensus_playground::scenario::presets;
+use consensus_playground::internals::scenario::presets;
 
 /// After that a command would be taken for one that hangs.
 const SOON: Duration = Duration::from_secs(300);

@@ -1,7 +1,7 @@
 //! The designs that ship, and what each command makes of a design.
 
-use consensus_playground::protocols::written::{EXAMPLES, Listing};
-use consensus_playground::scenario::program;
+use consensus_playground::internals::protocols::written::{EXAMPLES, Listing};
+use consensus_playground::internals::scenario::program;
 use serde_json::{Value, json as object};
 
 use crate::common::command::{complains, ends, json, playground};

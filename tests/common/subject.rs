@@ -3,13 +3,15 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use consensus_playground::experiments::sweep::{SweepRun, sweep_seed};
-use consensus_playground::model::action::ActionKind;
-use consensus_playground::model::ids::RuleId;
-use consensus_playground::protocol::{Rule, Sheet};
-use consensus_playground::protocols::{self, Entry};
-use consensus_playground::scenario::{Scenario, Step, expect, presets, run, text, transcript};
-use consensus_playground::world::{Schedule, World};
+use consensus_playground::internals::experiments::sweep::{SweepRun, sweep_seed};
+use consensus_playground::internals::model::action::ActionKind;
+use consensus_playground::internals::model::ids::RuleId;
+use consensus_playground::internals::protocol::{Rule, Sheet};
+use consensus_playground::internals::protocols::{self, Entry};
+use consensus_playground::internals::scenario::{
+    Scenario, Step, expect, presets, run, text, transcript,
+};
+use consensus_playground::internals::world::{Schedule, World};
 use proptest::prelude::*;
 
 use super::tier::{is_all, sample};

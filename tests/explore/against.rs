@@ -3,11 +3,11 @@
 #[path = "../../benches/same_worlds/mod.rs"]
 mod same_worlds;
 
-use consensus_playground::explore::{
+use consensus_playground::internals::explore::{
     Breadth, Budget, Limits, Plan, Progress, Reductions, Worlds, searchable,
 };
-use consensus_playground::scenario::text;
-use consensus_playground::timeline::{BranchId, Timeline};
+use consensus_playground::internals::scenario::text;
+use consensus_playground::internals::timeline::{BranchId, Timeline};
 use same_worlds::Same;
 use stateright::{Checker, Model};
 

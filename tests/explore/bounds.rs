@@ -1,7 +1,7 @@
 //! A bound that cuts off a run is part of the verdict, and no pass rests on a default.
 
-use consensus_playground::scenario::text;
-use consensus_playground::{check::Replay, experiments::sweep::Sweep};
+use consensus_playground::internals::scenario::text;
+use consensus_playground::internals::{check::Replay, experiments::sweep::Sweep};
 use stdx::conclusion::Outcome;
 
 use crate::explore::designs::{search, search_with, verdicts};
@@ -189,7 +189,7 @@ def timeout_t():\n  my.n += 1\n  on_start()\ndef always_so(nodes): return nodes[
             .as_str()
             .contains("timers=2. Declare them in budget(…) or with --budget")
     );
-    // Source code that is no design keeps its released default, and says so.
+    // Source code that is no design keeps the plain default, and says so.
     let older = source.replace("cluster(nodes=1, may_crash=[])", "");
     let older = older.replace("nodes[0].n < 10 ** 9", "all(a.n < $ for a in nodes)");
     assert!(

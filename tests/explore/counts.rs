@@ -3,14 +3,16 @@
 
 use std::collections::BTreeMap;
 
-use consensus_playground::explore::spec::{Model, ModelSpace, PaxosModel, TwoPhaseCommitModel};
-use consensus_playground::explore::{
+use consensus_playground::internals::explore::spec::{
+    Model, ModelSpace, PaxosModel, TwoPhaseCommitModel,
+};
+use consensus_playground::internals::explore::{
     Breadth, Budget, Counts, Finding, FoundRun, Limits, Plan, Progress, Reductions, Space, Worlds,
     minimise, searchable, tell,
 };
-use consensus_playground::model::operation::Operation;
-use consensus_playground::scenario::{Scenario, link, text, transcript};
-use consensus_playground::timeline::{BranchId, Timeline};
+use consensus_playground::internals::model::operation::Operation;
+use consensus_playground::internals::scenario::{Scenario, link, text, transcript};
+use consensus_playground::internals::timeline::{BranchId, Timeline};
 
 /// Distinct, generated and depth of a model, all of it.
 pub fn count(model: impl Model + 'static) -> (u64, u64, u32) {
@@ -219,7 +221,7 @@ fn states_of_one_fingerprint_have_one_future() {
 fn a_goal_is_reached_by_a_passing_run() {
     let scenario = scenario(RAFT);
     let goal = |words: &str| {
-        use consensus_playground::explore::Goal;
+        use consensus_playground::internals::explore::Goal;
         match words.split_once(' ') {
             Some(("leaders", number)) => Goal::Leaders(number.parse().unwrap()),
             Some(("candidates", number)) => Goal::Candidates(number.parse().unwrap()),

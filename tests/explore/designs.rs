@@ -1,11 +1,11 @@
 //! The meaning of each declaration of a design, shown by a pair of sources that differ in it alone.
 
-use consensus_playground::experiments::sweep::sweep_seed_of;
-use consensus_playground::explore::{self, Progress, SearchFacts, SearchReport};
-use consensus_playground::model::caveat::Caveat;
-use consensus_playground::scenario::{text, transcript};
-use consensus_playground::timeline::{BranchId, Timeline};
-use consensus_playground::why::violated_property;
+use consensus_playground::internals::experiments::sweep::sweep_seed_of;
+use consensus_playground::internals::explore::{self, Progress, SearchFacts, SearchReport};
+use consensus_playground::internals::model::caveat::Caveat;
+use consensus_playground::internals::scenario::{text, transcript};
+use consensus_playground::internals::timeline::{BranchId, Timeline};
+use consensus_playground::internals::why::violated_property;
 use stdx::conclusion::Conclusion;
 
 pub struct Searched {
@@ -378,7 +378,7 @@ fn nothing_holds_that_nothing_has_tested() {
 fn errors_of_declarations_are_shown_with_those_of_the_language() {
     let source = "budget(timer=1)\ncluster(nodes=900)\ndef client_gett(client, key): pass
 def client_put(client): pass\ndef on_start(): unknown()\nx = = 1\npromises = 'fast'\n";
-    let faults = consensus_playground::protocols::written::faults(source);
+    let faults = consensus_playground::internals::protocols::written::faults(source);
     assert!(faults.iter().map(|it| it.line).eq(1..=7), "{faults:?}");
 }
 

@@ -3,15 +3,15 @@
 
 use std::collections::BTreeMap;
 
-use consensus_playground::experiments::sweep::sweep_seed_of;
-use consensus_playground::explore::{
+use consensus_playground::internals::experiments::sweep::sweep_seed_of;
+use consensus_playground::internals::explore::{
     self, Budget, BudgetedEvent, Exploration, Finding, Progress, Reductions, tell,
 };
-use consensus_playground::model::action::ActionKind;
-use consensus_playground::model::ids::MessageId;
-use consensus_playground::scenario::{Scenario, text, transcript};
-use consensus_playground::timeline::{BranchId, Timeline};
-use consensus_playground::world::{Status, World};
+use consensus_playground::internals::model::action::ActionKind;
+use consensus_playground::internals::model::ids::MessageId;
+use consensus_playground::internals::scenario::{Scenario, text, transcript};
+use consensus_playground::internals::timeline::{BranchId, Timeline};
+use consensus_playground::internals::world::{Status, World};
 
 use crate::common::tier::sample;
 use crate::explore::generator::Dice;

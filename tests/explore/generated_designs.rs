@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use consensus_playground::model::action::ActionKind;
-use consensus_playground::model::ids::NodeId;
-use consensus_playground::scenario::text;
-use consensus_playground::timeline::{BranchId, Timeline};
-use consensus_playground::world::World;
+use consensus_playground::internals::model::action::ActionKind;
+use consensus_playground::internals::model::ids::NodeId;
+use consensus_playground::internals::scenario::text;
+use consensus_playground::internals::timeline::{BranchId, Timeline};
+use consensus_playground::internals::world::World;
 use stdx::stable_hash::hash_of;
 
 use crate::explore::designs::search;

@@ -4,14 +4,14 @@
 
 use std::collections::BTreeSet;
 
-use consensus_playground::explore::{
+use consensus_playground::internals::explore::{
     Finding, Progress, Properties, Request, begin, hunts, minimise, run_of, search_caveats,
     searchable, tell, with_cycles, worlds_after,
 };
-use consensus_playground::model::action::{Action, ActionKind};
-use consensus_playground::protocols::REGISTRY;
-use consensus_playground::scenario::{link, presets, text, transcript};
-use consensus_playground::timeline::{BranchId, Timeline};
+use consensus_playground::internals::model::action::{Action, ActionKind};
+use consensus_playground::internals::protocols::REGISTRY;
+use consensus_playground::internals::scenario::{link, presets, text, transcript};
+use consensus_playground::internals::timeline::{BranchId, Timeline};
 
 use crate::common::tier::sample;
 

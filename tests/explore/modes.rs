@@ -1,15 +1,15 @@
 //! The ways to search: each finds what it claims to find, sees what it claims to see, and its runs replay;
 //! and the properties that a search can demand beyond invariants.
 
-use consensus_playground::explore::spec::{ModelSpace, TwoPhaseCommitModel};
-use consensus_playground::explore::{
+use consensus_playground::internals::explore::spec::{ModelSpace, TwoPhaseCommitModel};
+use consensus_playground::internals::explore::{
     ANSWERED, CONVERGED, Finding, Limits, Progress, Request, Search, Space, Strategy, UNREPAIRED,
     Way, Worlds, begin, open, run_of, searchable, tell, worlds_after,
 };
-use consensus_playground::model::action::ActionKind;
-use consensus_playground::model::budget::{Budget, BudgetedEvent};
-use consensus_playground::scenario::{Scenario, link, text, transcript};
-use consensus_playground::timeline::Timeline;
+use consensus_playground::internals::model::action::ActionKind;
+use consensus_playground::internals::model::budget::{Budget, BudgetedEvent};
+use consensus_playground::internals::scenario::{Scenario, link, text, transcript};
+use consensus_playground::internals::timeline::Timeline;
 
 fn scenario(header: &str) -> Scenario {
     searchable(&text::parse(header).unwrap_or_else(|error| panic!("{error} in\n{header}")))

@@ -3,11 +3,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use consensus_playground::explore::{
+use consensus_playground::internals::explore::{
     Breadth, Counts, Finding, Limits, Move, Plan, Progress, Request, Search, SearchState, Space,
     Worlds, searchable, worlds_after,
 };
-use consensus_playground::scenario::{Scenario, text};
+use consensus_playground::internals::scenario::{Scenario, text};
 use stdx::stable_hash::scramble;
 
 fn scenario(header: &str) -> Scenario {

@@ -1,11 +1,13 @@
 //! Explorations as the page drives them: in slices, from any moment of a run, and told as a scenario
 //! that goes on from that moment.
 
-use consensus_playground::explore::{Exploration, Progress, Story, after, open, options, tell};
-use consensus_playground::model::action::ActionKind;
-use consensus_playground::model::ids::NodeId;
-use consensus_playground::scenario::{Scenario, link, text, transcript};
-use consensus_playground::timeline::{BranchId, Moment, Timeline};
+use consensus_playground::internals::explore::{
+    Exploration, Progress, Story, after, open, options, tell,
+};
+use consensus_playground::internals::model::action::ActionKind;
+use consensus_playground::internals::model::ids::NodeId;
+use consensus_playground::internals::scenario::{Scenario, link, text, transcript};
+use consensus_playground::internals::timeline::{BranchId, Moment, Timeline};
 
 fn scenario(source: &str) -> Scenario {
     text::parse(source).unwrap_or_else(|error| panic!("{error} in\n{source}"))

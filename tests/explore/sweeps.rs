@@ -1,9 +1,9 @@
 //! Sweeps of designs: swarm walks, the declared budget and fairness.
 
-use consensus_playground::experiments::sweep::{self, Sweep, SweepRun, sweep_seed_of};
-use consensus_playground::scenario::link::{self, Link};
-use consensus_playground::timeline::Timeline;
-use consensus_playground::why::violated_property;
+use consensus_playground::internals::experiments::sweep::{self, Sweep, SweepRun, sweep_seed_of};
+use consensus_playground::internals::scenario::link::{self, Link};
+use consensus_playground::internals::timeline::Timeline;
+use consensus_playground::internals::why::violated_property;
 
 use crate::common::analyses::written;
 

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use consensus_playground::explore::{
+use consensus_playground::internals::explore::{
     Breadth, Finding, Limits, Plan, Progress, Request, Space, Worlds, run_of, searchable, tell,
     worlds_after,
 };
-use consensus_playground::scenario::{Scenario, text, transcript};
+use consensus_playground::internals::scenario::{Scenario, text, transcript};
 
 const RAFT: &str = "protocol raft\nnodes 3\nclients 1\nwithout pre-vote leader-stickiness\n";
 

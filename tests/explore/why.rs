@@ -1,10 +1,10 @@
 //! Explanations of violations, on protocols whose right answer is known from their construction.
 
-use consensus_playground::experiments::sweep::sweep_seed_of;
-use consensus_playground::scenario::{Scenario, presets, text};
-use consensus_playground::timeline::{BranchId, Timeline};
-use consensus_playground::why::{Analysis, Options, RunReport, picture};
-use consensus_playground::world::World;
+use consensus_playground::internals::experiments::sweep::sweep_seed_of;
+use consensus_playground::internals::scenario::{Scenario, presets, text};
+use consensus_playground::internals::timeline::{BranchId, Timeline};
+use consensus_playground::internals::why::{Analysis, Options, RunReport, picture};
+use consensus_playground::internals::world::World;
 
 use crate::common::analyses::{analysed, begun, given, written};
 

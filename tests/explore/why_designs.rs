@@ -1,7 +1,7 @@
 //! Explanations of designs: early causes of late failures, and steps in the terms of the source code.
 
-use consensus_playground::scenario::transcript;
-use consensus_playground::why::picture;
+use consensus_playground::internals::scenario::transcript;
+use consensus_playground::internals::why::picture;
 
 use crate::common::analyses::{analysed, given, written};
 

@@ -1,6 +1,6 @@
 //! The words of a diagram: labels of steps and of messages, and the values in a reason.
 
-use consensus_playground::scenario::{Scenario, presets, text};
+use consensus_playground::internals::scenario::{Scenario, presets, text};
 
 use crate::common::analyses::{analysed, given, written};
 

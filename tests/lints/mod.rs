@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use consensus_playground::protocols::REGISTRY;
+use consensus_playground::internals::protocols::REGISTRY;
 
 const FOLDERS: [&str; 9] =
     ["src", "crates", "modules", "npm", "xtask", "www", "tests", "benches", "subjects"];
@@ -294,7 +294,10 @@ fn the_default_scenario_is_named_once_and_exists() {
         })
         .collect();
     assert_eq!(named.len(), 1, "{named:?}");
-    assert!(consensus_playground::scenario::presets::find(&named[0]).is_some(), "{named:?}");
+    assert!(
+        consensus_playground::internals::scenario::presets::find(&named[0]).is_some(),
+        "{named:?}"
+    );
 }
 
 /// The texts of a sheet that are for people; ids, kinds of message and operations are notation.
@@ -372,8 +375,10 @@ fn every_protocol_says_in_one_sentence_what_it_promises() {
 #[test]
 fn every_rule_is_named_by_a_scenario_or_a_test_of_its_own() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let mut text: String =
-        consensus_playground::scenario::presets::all().iter().map(|preset| preset.text).collect();
+    let mut text: String = consensus_playground::internals::scenario::presets::all()
+        .iter()
+        .map(|preset| preset.text)
+        .collect();
     for entry in REGISTRY {
         let sheet = entry.sheet();
         let own = root.join(format!("tests/protocols/{}.rs", sheet.id));
@@ -395,7 +400,7 @@ fn switches_off(text: &str, rule: &str) -> bool {
 
 #[test]
 fn what_a_rule_protects_is_shown_broken_without_it() {
-    let presets = consensus_playground::scenario::presets::all();
+    let presets = consensus_playground::internals::scenario::presets::all();
     let mut missing = Vec::new();
     for entry in REGISTRY {
         let sheet = entry.sheet();

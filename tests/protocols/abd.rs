@@ -3,9 +3,9 @@
 
 use std::ops::RangeInclusive;
 
-use consensus_playground::page::session::Session;
-use consensus_playground::scenario::text;
-use consensus_playground::world::World;
+use consensus_playground::internals::page::session::Session;
+use consensus_playground::internals::scenario::text;
+use consensus_playground::internals::world::World;
 use proptest::collection::vec;
 use proptest::prelude::*;
 

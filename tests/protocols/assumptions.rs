@@ -1,9 +1,9 @@
 //! What a protocol says about its use: the clusters that it refuses, the faults that it tolerates, and its
 //! former names.
 
-use consensus_playground::experiments::sweep::Sweep;
-use consensus_playground::protocols::REGISTRY;
-use consensus_playground::scenario::{program, text, transcript};
+use consensus_playground::internals::experiments::sweep::Sweep;
+use consensus_playground::internals::protocols::REGISTRY;
+use consensus_playground::internals::scenario::{program, text, transcript};
 
 /// The first failure of some seeds, or else the faults that they left out.
 fn swept(scenario: &str, without: &[&str], seeds: u64) -> Result<String, String> {

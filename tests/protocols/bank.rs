@@ -3,10 +3,10 @@
 
 use std::collections::BTreeSet;
 
-use consensus_playground::model::action::ActionKind;
-use consensus_playground::model::ids::{ClientId, NodeId, NodeSet, RuleId};
-use consensus_playground::model::operation::Operation;
-use consensus_playground::world::{Schedule, Status, World};
+use consensus_playground::internals::model::action::ActionKind;
+use consensus_playground::internals::model::ids::{ClientId, NodeId, NodeSet, RuleId};
+use consensus_playground::internals::model::operation::Operation;
+use consensus_playground::internals::world::{Schedule, Status, World};
 
 use crate::common::check_dead;
 use crate::common::subject::Subject;

@@ -1,8 +1,8 @@
 //! The example protocols under random faults, and alone.
 
-use consensus_playground::experiments::sweep::sweep_seed_of;
-use consensus_playground::protocols::written::{EXAMPLES, Example, Listing};
-use consensus_playground::scenario::{presets, text, transcript};
+use consensus_playground::internals::experiments::sweep::sweep_seed_of;
+use consensus_playground::internals::protocols::written::{EXAMPLES, Example, Listing};
+use consensus_playground::internals::scenario::{presets, text, transcript};
 
 use crate::common::tier::sample;
 

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use consensus_playground::model::action::ActionKind;
-use consensus_playground::model::ids::{ClientId, NodeId};
-use consensus_playground::model::operation::Operation;
-use consensus_playground::scenario::text;
-use consensus_playground::world::{Schedule, World};
+use consensus_playground::internals::model::action::ActionKind;
+use consensus_playground::internals::model::ids::{ClientId, NodeId};
+use consensus_playground::internals::model::operation::Operation;
+use consensus_playground::internals::scenario::text;
+use consensus_playground::internals::world::{Schedule, World};
 use proptest::collection::vec;
 use proptest::prelude::*;
 

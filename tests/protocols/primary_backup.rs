@@ -4,9 +4,9 @@
 
 use std::ops::RangeInclusive;
 
-use consensus_playground::protocol::Protocol;
-use consensus_playground::protocols::primary_backup::PrimaryBackup;
-use consensus_playground::world::World;
+use consensus_playground::internals::protocol::Protocol;
+use consensus_playground::internals::protocols::primary_backup::PrimaryBackup;
+use consensus_playground::internals::world::World;
 use proptest::collection::vec;
 use proptest::prelude::*;
 

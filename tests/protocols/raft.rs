@@ -1,12 +1,12 @@
 //! Raft and its rules: with all of them nothing ever breaks, without one its promised invariant
 //! does, votes compare logs as the paper says, and dead messages are dead.
 
-use consensus_playground::model::action::ActionKind;
-use consensus_playground::model::ids::{MessageId, NodeId};
-use consensus_playground::scenario::link::{self, Link};
-use consensus_playground::scenario::{presets, text, transcript};
-use consensus_playground::timeline::{BranchId, Timeline};
-use consensus_playground::world::World;
+use consensus_playground::internals::model::action::ActionKind;
+use consensus_playground::internals::model::ids::{MessageId, NodeId};
+use consensus_playground::internals::scenario::link::{self, Link};
+use consensus_playground::internals::scenario::{presets, text, transcript};
+use consensus_playground::internals::timeline::{BranchId, Timeline};
+use consensus_playground::internals::world::World;
 use proptest::collection::vec;
 use proptest::prelude::*;
 

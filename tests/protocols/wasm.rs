@@ -3,9 +3,9 @@
 mod scripted;
 
 use consensus_playground::api::Run;
-use consensus_playground::explore::{self, Progress};
-use consensus_playground::scenario::text;
-use consensus_playground::timeline::{BranchId, Timeline};
+use consensus_playground::internals::explore::{self, Progress};
+use consensus_playground::internals::scenario::text;
+use consensus_playground::internals::timeline::{BranchId, Timeline};
 
 use crate::common::subject::Subject;
 

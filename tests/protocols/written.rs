@@ -1,13 +1,13 @@
 //! Protocols that a text defines: the shipped ones, and what goes for every text.
 
-use consensus_playground::experiments::sweep::sweep_seed_of;
-use consensus_playground::model::ids::NodeId;
-use consensus_playground::model::view::Shape;
-use consensus_playground::page::session::{Session, protocol_text, shipped_text};
-use consensus_playground::protocols::{REGISTRY, WRITTEN};
-use consensus_playground::scenario::link::{self, Link};
-use consensus_playground::scenario::{Scenario, program, text};
-use consensus_playground::world::World;
+use consensus_playground::internals::experiments::sweep::sweep_seed_of;
+use consensus_playground::internals::model::ids::NodeId;
+use consensus_playground::internals::model::view::Shape;
+use consensus_playground::internals::page::session::{Session, protocol_text, shipped_text};
+use consensus_playground::internals::protocols::{REGISTRY, WRITTEN};
+use consensus_playground::internals::scenario::link::{self, Link};
+use consensus_playground::internals::scenario::{Scenario, program, text};
+use consensus_playground::internals::world::World;
 
 use crate::common::subject::{Subject, carry_out};
 
@@ -23,7 +23,8 @@ fn world(source: &str, steps: &str) -> World {
 
 #[test]
 fn a_violation_names_the_nodes_and_values_to_blame() {
-    let found = consensus_playground::scenario::presets::find("written/two-leaders").unwrap();
+    let found =
+        consensus_playground::internals::scenario::presets::find("written/two-leaders").unwrap();
     let scenario = text::parse(found.text).unwrap();
     let mut world =
         REGISTRY[usize::from(scenario.protocol)].world(scenario.config.clone()).unwrap();

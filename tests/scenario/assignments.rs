@@ -1,7 +1,7 @@
 //! Tasks: a right answer passes, and no other does.
 
-use consensus_playground::course::assignment::{self, Grade, Refusal};
-use consensus_playground::course::{self, Task};
+use consensus_playground::internals::course::assignment::{self, Grade, Refusal};
+use consensus_playground::internals::course::{self, Task};
 
 const CHAPTER: &str = include_str!("../../course/writing.txt");
 const RIGHT: &str = "my.others[sender] = max(count, my.others.get(sender, 0))";

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use consensus_playground::course::{self, Chapter, Item, Task, shipped};
-use consensus_playground::scenario::text;
-use consensus_playground::timeline::{BranchId, Timeline};
+use consensus_playground::internals::course::{self, Chapter, Item, Task, shipped};
+use consensus_playground::internals::scenario::text;
+use consensus_playground::internals::timeline::{BranchId, Timeline};
 
 fn chapters() -> Vec<(&'static str, Chapter)> {
     let read = |(name, text)| {
@@ -71,7 +71,8 @@ fn the_right_choice_has_no_usual_place() {
     let mut places = [0; 4];
     for item in items() {
         let Task::Lesson(lesson) = item.task else { continue };
-        let preset = consensus_playground::scenario::presets::find(&lesson.scenario).unwrap();
+        let preset =
+            consensus_playground::internals::scenario::presets::find(&lesson.scenario).unwrap();
         let mut timeline = Timeline::open(text::parse(preset.text).unwrap()).unwrap();
         for step in lesson.steps {
             let Some(question) = step.question else { continue };
@@ -243,7 +244,8 @@ fn a_goal_counts_at_its_first_moment_and_not_when_a_rule_was_switched_for_it() {
     let act = |timeline: &mut Timeline, lines: &str| {
         let scenario = text::parse(&format!("{source}{lines}")).unwrap();
         for step in &scenario.steps {
-            consensus_playground::scenario::run::step(timeline, scenario.pace, step).unwrap();
+            consensus_playground::internals::scenario::run::step(timeline, scenario.pace, step)
+                .unwrap();
         }
     };
     let vote = "timeout n1 election\ndeliver n1->n2 RequestVote\ndeliver n2->n1 RequestVoteReply\n";

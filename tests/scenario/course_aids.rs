@@ -1,10 +1,10 @@
 //! Aids for learners: hints lead to the goal, questions come true, reasons match what can be
 //! worked out by hand.
 
-use consensus_playground::course::{self, Challenge, QuizKind, Task, shipped};
-use consensus_playground::explore;
-use consensus_playground::scenario::text;
-use consensus_playground::timeline::{BranchId, Timeline};
+use consensus_playground::internals::course::{self, Challenge, QuizKind, Task, shipped};
+use consensus_playground::internals::explore;
+use consensus_playground::internals::scenario::text;
+use consensus_playground::internals::timeline::{BranchId, Timeline};
 
 fn at_end(source: &str) -> Timeline {
     let mut timeline = Timeline::open(text::parse(source).unwrap()).unwrap();

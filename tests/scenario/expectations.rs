@@ -1,12 +1,12 @@
 //! Expectations are read from the node itself, not from its picture.
 
-use consensus_playground::model::ids::NodeId;
-use consensus_playground::model::view::{LOG_CELLS_MAX, LogView};
-use consensus_playground::protocols::REGISTRY;
-use consensus_playground::scenario::expect::check;
-use consensus_playground::scenario::{Expectation, Scenario, Step, text};
-use consensus_playground::timeline::{BranchId, Timeline};
-use consensus_playground::world::{Status, WorkloadConditions, World, workload};
+use consensus_playground::internals::model::ids::NodeId;
+use consensus_playground::internals::model::view::{LOG_CELLS_MAX, LogView};
+use consensus_playground::internals::protocols::REGISTRY;
+use consensus_playground::internals::scenario::expect::check;
+use consensus_playground::internals::scenario::{Expectation, Scenario, Step, text};
+use consensus_playground::internals::timeline::{BranchId, Timeline};
+use consensus_playground::internals::world::{Status, WorkloadConditions, World, workload};
 
 fn after(source: &str) -> World {
     let timeline = Timeline::open(text::parse(source).unwrap()).unwrap();

@@ -8,12 +8,13 @@
 
 use std::collections::BTreeMap;
 
-use consensus_playground::history::from_run;
-use consensus_playground::model::action::ActionKind;
-use consensus_playground::protocols::{self, REGISTRY};
-use consensus_playground::scenario::presets;
-use consensus_playground::scenario::{Expectation, Scenario, Step, text, transcript};
-use consensus_playground::timeline::{BranchId, Timeline};
+use consensus_playground::internals::history::from_run;
+use consensus_playground::internals::model::action::ActionKind;
+use consensus_playground::internals::protocols::{self, REGISTRY};
+use consensus_playground::internals::scenario::{
+    Expectation, Scenario, Step, presets, text, transcript,
+};
+use consensus_playground::internals::timeline::{BranchId, Timeline};
 use consistency::{Answer, Command, History, Limits, MODELS, Model, Object, Verdict, judge};
 
 /// The clients' history of a scenario up to its end.

@@ -4,9 +4,9 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-use consensus_playground::input::{check_address, embed, run_in};
-use consensus_playground::scenario::link::{self, Link};
-use consensus_playground::scenario::{presets, text};
+use consensus_playground::internals::input::{check_address, embed, run_in};
+use consensus_playground::internals::scenario::link::{self, Link};
+use consensus_playground::internals::scenario::{presets, text};
 use files::{Kind, classify};
 use proptest::prelude::*;
 use serde_json::json;

@@ -2,21 +2,23 @@
 
 use std::sync::Arc;
 
-use consensus_playground::model::action::ActionKind;
-use consensus_playground::model::budget::Budget;
-use consensus_playground::model::ids::{
+use consensus_playground::internals::model::action::ActionKind;
+use consensus_playground::internals::model::budget::Budget;
+use consensus_playground::internals::model::ids::{
     ClientId, Endpoint, EndpointSet, NodeId, NodeSet, RuleId, RuleSet, TimerId,
 };
-use consensus_playground::model::operation::{AMOUNT_MAX, Operation};
-use consensus_playground::protocol::SettingRange;
-use consensus_playground::protocols::REGISTRY;
-use consensus_playground::protocols::store::STORE_OPERATIONS;
-use consensus_playground::scenario::link::{Link, Recorded};
-use consensus_playground::scenario::{
+use consensus_playground::internals::model::operation::{AMOUNT_MAX, Operation};
+use consensus_playground::internals::protocol::SettingRange;
+use consensus_playground::internals::protocols::REGISTRY;
+use consensus_playground::internals::protocols::store::STORE_OPERATIONS;
+use consensus_playground::internals::scenario::link::{Link, Recorded};
+use consensus_playground::internals::scenario::{
     Expectation, Language, MessageVerb, Pace, Scenario, Selector, Step, Words, text,
 };
-use consensus_playground::world::bounds::{CLOCK_MS_MAX, RATE_PERMILLE_MAX, SPAN_MS_MAX};
-use consensus_playground::world::{
+use consensus_playground::internals::world::bounds::{
+    CLOCK_MS_MAX, RATE_PERMILLE_MAX, SPAN_MS_MAX,
+};
+use consensus_playground::internals::world::{
     ClientConditions, ClockConditions, Config, LinkConditions, REPLY_KIND, REQUEST_KIND, Status,
     WorkloadConditions,
 };

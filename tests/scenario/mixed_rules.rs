@@ -1,13 +1,13 @@
 //! Rules that differ between nodes, as while a cluster is upgraded server by server.
 
 use crate::common::{act, aimed, any_action, check_dead, messages, play, world};
-use consensus_playground::model::action::ActionKind;
-use consensus_playground::model::ids::{NodeId, RuleId, TimerId};
-use consensus_playground::page::session::{ActionRequest, Session};
-use consensus_playground::protocols::REGISTRY;
-use consensus_playground::scenario::{Scenario, text};
-use consensus_playground::timeline::BranchId;
-use consensus_playground::world::World;
+use consensus_playground::internals::model::action::ActionKind;
+use consensus_playground::internals::model::ids::{NodeId, RuleId, TimerId};
+use consensus_playground::internals::page::session::{ActionRequest, Session};
+use consensus_playground::internals::protocols::REGISTRY;
+use consensus_playground::internals::scenario::{Scenario, text};
+use consensus_playground::internals::timeline::BranchId;
+use consensus_playground::internals::world::World;
 use proptest::collection::vec;
 use proptest::prelude::*;
 

@@ -1,9 +1,9 @@
 //! The blocks of a scenario: their syntax, their conditions, and the check of challenges.
 
-use consensus_playground::course::{reached, validate_blocks, verify_blocks};
-use consensus_playground::scenario::blocks::Blocks;
-use consensus_playground::scenario::{presets, text};
-use consensus_playground::timeline::{BranchId, Timeline};
+use consensus_playground::internals::course::{reached, validate_blocks, verify_blocks};
+use consensus_playground::internals::scenario::blocks::Blocks;
+use consensus_playground::internals::scenario::{presets, text};
+use consensus_playground::internals::timeline::{BranchId, Timeline};
 
 fn complaints(source: &str) -> Vec<String> {
     let found = verify_blocks(&text::parse(source).unwrap(), &Blocks::of_text(source));

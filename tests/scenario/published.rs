@@ -4,9 +4,9 @@
 use std::fmt::Write;
 use std::fs;
 
-use consensus_playground::model::action::ActionKind;
-use consensus_playground::scenario::expect::leader;
-use consensus_playground::world::{Schedule, World, kind_name};
+use consensus_playground::internals::model::action::ActionKind;
+use consensus_playground::internals::scenario::expect::leader;
+use consensus_playground::internals::world::{Schedule, World, kind_name};
 
 use super::golden::REWRITE;
 use crate::common::subject::{Subject, carry_out};

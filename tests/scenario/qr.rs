@@ -1,6 +1,6 @@
 //! Another program reads our QR codes: links of every length come back as they were.
 
-use consensus_playground::page::qr;
+use consensus_playground::internals::page::qr;
 use rqrr::PreparedImage;
 
 /// Pixels a module is drawn with, and the light margin around the code in modules.

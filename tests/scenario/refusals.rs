@@ -1,10 +1,10 @@
 //! A cluster that cannot run is refused with the reason, wherever it is asked for: in a text, with its
 //! line; in the readable form of an address, with its parameter; in a link.
 
-use consensus_playground::page::session::Session;
-use consensus_playground::protocols;
-use consensus_playground::scenario::link::{self, Link};
-use consensus_playground::scenario::{Scenario, text};
+use consensus_playground::internals::page::session::Session;
+use consensus_playground::internals::protocols;
+use consensus_playground::internals::scenario::link::{self, Link};
+use consensus_playground::internals::scenario::{Scenario, text};
 
 /// The protocol, the nodes, a setting and its value, and a part of the reason.
 const IMPOSSIBLE: &[(&str, u16, &str, u32, &str)] = &[

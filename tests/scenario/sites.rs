@@ -1,12 +1,12 @@
 //! Sites: their lines, delays and failures, in texts, links, exports, sweeps and searches.
 
 use consensus_playground::api::Run;
-use consensus_playground::experiments::sweep::sweep_seed_of;
-use consensus_playground::model::action::ActionKind;
-use consensus_playground::protocols::REGISTRY;
-use consensus_playground::scenario::link::{self, Link};
-use consensus_playground::scenario::{Scenario, text, transcript};
-use consensus_playground::timeline::{BranchId, Timeline};
+use consensus_playground::internals::experiments::sweep::sweep_seed_of;
+use consensus_playground::internals::model::action::ActionKind;
+use consensus_playground::internals::protocols::REGISTRY;
+use consensus_playground::internals::scenario::link::{self, Link};
+use consensus_playground::internals::scenario::{Scenario, text, transcript};
+use consensus_playground::internals::timeline::{BranchId, Timeline};
 
 const SITES: &str = "site ireland n1 n2 n3 A\nsite canada n4 n5 B\nrtt ireland canada 73\n";
 const ELECTED: &str = "timeout n1 election\nrun 300\n";

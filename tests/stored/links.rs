@@ -2,10 +2,10 @@
 
 use std::path::{Path, PathBuf};
 
-use consensus_playground::scenario::blocks::Blocks;
-use consensus_playground::scenario::link::{Link, decode, encode, encode_with_blocks};
-use consensus_playground::scenario::{presets, text};
-use consensus_playground::timeline::{BranchId, Moment, Timeline};
+use consensus_playground::internals::scenario::blocks::Blocks;
+use consensus_playground::internals::scenario::link::{Link, decode, encode, encode_with_blocks};
+use consensus_playground::internals::scenario::{presets, text};
+use consensus_playground::internals::timeline::{BranchId, Moment, Timeline};
 
 use super::is_recording;
 

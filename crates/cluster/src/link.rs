@@ -25,7 +25,7 @@ impl Monitor {
         Monitor { ended, expects_closing: AtomicBool::new(false) }
     }
 
-    pub fn expect_closing(&self) {
+    pub(crate) fn expect_closing(&self) {
         self.expects_closing.store(true, Ordering::SeqCst);
     }
 

@@ -12,7 +12,7 @@ use crate::value::{Graph, Object, Value};
 use stdx::{Phrase, phrase};
 
 /// The most values that a node may keep.
-pub const NODE_VALUES_MAX: usize = 10_000;
+pub(crate) const NODE_VALUES_MAX: usize = 10_000;
 /// The parts of a node that a handler does not read add to its work. Below this, they cannot make it fail.
 const FOOTPRINT_WORK_MAX: u64 = crate::WORK_MAX / 8;
 
@@ -145,7 +145,6 @@ pub struct Environment<'a> {
     /// The node's clock.
     pub now_ms: i64,
     /// The result of `now()` in a search with symbolic time.
-    #[doc(hidden)]
     pub symbolic_now: Option<Value>,
     /// How often the node has restarted.
     pub restarts: u32,

@@ -93,7 +93,11 @@ impl Format {
 }
 
 impl<O: Observer> Run<'_, O> {
-    pub fn f_string(&mut self, pieces: &[(Expression, Format)], spot: Spot) -> Checked<Value> {
+    pub(crate) fn f_string(
+        &mut self,
+        pieces: &[(Expression, Format)],
+        spot: Spot,
+    ) -> Checked<Value> {
         let mut text = String::new();
         for (value, format) in pieces {
             let mut value = self.value(value)?;

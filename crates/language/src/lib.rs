@@ -32,7 +32,6 @@ mod program;
 mod property;
 mod resolve;
 mod run;
-#[doc(hidden)]
 pub mod symbolic;
 mod token;
 pub mod trace;
@@ -40,17 +39,17 @@ mod tree;
 mod value;
 mod work;
 
+pub(crate) use event::NODE_VALUES_MAX;
 pub use event::{
-    Choice, Done, Effect, Environment, Event, Item, Message, NODE_VALUES_MAX, Node, Step,
-    Surroundings, Verdict,
+    Choice, Done, Effect, Environment, Event, Item, Message, Node, Step, Surroundings, Verdict,
 };
 pub use footprint::{Cells, Footprint, Location, Patch, Read};
 pub use parse::modules;
 pub use problem::{Problem, Spot, Suggestion, perhaps};
 pub use program::sentence::{EventFields, SentenceInputs};
 pub use program::{
-    Design, Fairness, Handler, MessageKind, NAMES_MAX, NodeField, NodeNumbers, Program, SHOWN,
-    SOURCE_BYTES_MAX, Symmetry, VERSION,
+    Design, Fairness, Handler, MessageKind, NAMES_MAX, NodeField, NodeNumbers, Program, Symmetry,
+    VERSION,
 };
 pub use property::{FieldRead, Snapshot};
 pub use run::fair_choice::FairChoice;

@@ -53,7 +53,7 @@ impl<O: Observer> Run<'_, O> {
     }
 
     /// Refuses what Python cannot hash.
-    pub fn hashable(&self, key: &Value, spot: Spot) -> Checked<()> {
+    pub(crate) fn hashable(&self, key: &Value, spot: Spot) -> Checked<()> {
         if self.is_hashable(key, spot, DEPTH_MAX)? {
             return Ok(());
         }

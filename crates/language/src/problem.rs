@@ -63,7 +63,7 @@ impl Problems {
     }
 
     /// Fails silently unless it is worth reporting that this name is unknown.
-    pub fn unless_doubtful(&self, name: &str) -> Checked<()> {
+    pub(crate) fn unless_doubtful(&self, name: &str) -> Checked<()> {
         let is_doubtful = self.all.len() == PROBLEMS_MAX
             || self.doubtful.iter().any(|it| it.eq_ignore_ascii_case(name));
         if is_doubtful { follow_on() } else { Ok(()) }

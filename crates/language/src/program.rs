@@ -30,7 +30,6 @@ pub use fairness::Fairness;
 pub(crate) use mutation::Kinds;
 pub use node_numbers::NodeNumbers;
 pub(crate) use node_numbers::{Inferred, Typing};
-pub use show::SHOWN;
 pub use symmetry::Symmetry;
 pub(crate) use usage::Mentions;
 
@@ -38,7 +37,7 @@ pub(crate) use usage::Mentions;
 pub const VERSION: u32 = 1;
 
 /// The longest text, in bytes.
-pub const SOURCE_BYTES_MAX: usize = 64 << 10;
+pub(crate) const SOURCE_BYTES_MAX: usize = 64 << 10;
 /// The most rules, timers, and kinds of message.
 pub const NAMES_MAX: usize = 60;
 /// The most invariants, and the most commands: a byte names each.
@@ -185,7 +184,6 @@ impl Program {
     }
 
     /// The same, with the caller's way to reach [`Program::asymmetries`]: a page fetches that code later.
-    #[doc(hidden)]
     pub fn read_using(source: &str, symmetry: SymmetryCheck) -> Result<Self, Problem> {
         let mut problems = Problems::default();
         let program = read::read(source, symmetry, &mut problems);
@@ -199,12 +197,14 @@ impl Program {
 
     /// The same, with those that `check` finds in the declarations. Its program lacks what could not be read,
     /// and must not be run.
-    pub fn problems_with(source: &str, check: &dyn Fn(&Program) -> Vec<Problem>) -> Vec<Problem> {
+    pub(crate) fn problems_with(
+        source: &str,
+        check: &dyn Fn(&Program) -> Vec<Problem>,
+    ) -> Vec<Problem> {
         Self::problems_using(source, Self::asymmetries, check)
     }
 
     /// See [`Program::read_using`].
-    #[doc(hidden)]
     pub fn problems_using(
         source: &str,
         symmetry: SymmetryCheck,

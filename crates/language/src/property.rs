@@ -25,7 +25,6 @@ pub struct Snapshot<'a> {
     /// The time.
     pub now_ms: i64,
     /// The result of `now()` in a search with symbolic time.
-    #[doc(hidden)]
     pub symbolic_now: Option<&'a Value>,
 }
 

@@ -58,7 +58,6 @@ fn note(add: impl FnOnce(&mut Dependencies)) {
 
 impl Value {
     /// A term with its present value; a plain number if the term has no variable.
-    #[doc(hidden)]
     pub fn symbolic(term: &Term, value: i64) -> Self {
         if term.as_constant().is_some() {
             return Value::Int(value);
@@ -72,8 +71,7 @@ impl Value {
     }
 
     /// The term and the present value of a symbolic number.
-    #[doc(hidden)]
-    pub fn as_symbolic(&self) -> Option<(Term, i64)> {
+    pub(crate) fn as_symbolic(&self) -> Option<(Term, i64)> {
         let Value::Symbolic(number) = self else { return None };
         Some((number.term.clone(), number.value))
     }

@@ -285,12 +285,12 @@ words!(
 
 impl Builtin {
     /// True if the first release lacks it, so that a source may use its name for something else.
-    pub fn is_extension(self) -> bool {
+    pub(crate) fn is_extension(self) -> bool {
         self as u8 > Builtin::Random as u8
     }
 
     /// True for the functions of `itertools`.
-    pub fn is_combinatoric(self) -> bool {
+    pub(crate) fn is_combinatoric(self) -> bool {
         use Builtin::{Combinations, CombinationsWithReplacement, Permutations, Product};
         matches!(self, Combinations | CombinationsWithReplacement | Permutations | Product)
     }
@@ -338,7 +338,7 @@ impl Target {
 
 impl Method {
     /// True if the first release lacks it.
-    pub fn is_extension(self) -> bool {
+    pub(crate) fn is_extension(self) -> bool {
         self as u8 > Method::Values as u8
     }
 
@@ -446,12 +446,12 @@ impl Expression {
         matches!(self, Expression::Name(name) if *name.text == *word)
     }
 
-    pub fn is_star(&self) -> bool {
+    pub(crate) fn is_star(&self) -> bool {
         matches!(self, Expression::Star(..))
     }
 
     /// True if it gives an iterator in Python, which is neither a list nor compared as one.
-    pub fn is_iterator(&self) -> bool {
+    pub(crate) fn is_iterator(&self) -> bool {
         match self {
             Expression::Call(Call { callee: Callee::Builtin(it), .. }) => {
                 matches!(it, Builtin::Enumerate | Builtin::Reversed | Builtin::Zip | Builtin::Iter)

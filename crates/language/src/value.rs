@@ -65,7 +65,6 @@ pub struct Graph {
 
 impl Graph {
     /// The graph with each symbolic number replaced; `None` if it has none.
-    #[doc(hidden)]
     pub fn map_symbolic(
         &self,
         map: &mut dyn FnMut(&crate::symbolic::Term, i64) -> Value,
@@ -81,7 +80,6 @@ impl Graph {
     }
 
     /// True if this graph equals an earlier one, except that some symbolic numbers are greater by `shift`.
-    #[doc(hidden)]
     pub fn is_shifted(&self, earlier: &Graph, shift: i64) -> bool {
         let (mut numbers, mut graph) = (Vec::new(), self.clone());
         earlier.clone().each_mut(&mut |value| numbers.push(value.clone()));
@@ -248,7 +246,7 @@ impl Heap {
     }
 
     /// Ends the log, and returns it.
-    pub fn take_reads(&mut self) -> Option<Vec<Read>> {
+    pub(crate) fn take_reads(&mut self) -> Option<Vec<Read>> {
         self.reads.take().map(RefCell::into_inner)
     }
 
@@ -302,12 +300,12 @@ impl Heap {
     }
 
     /// True if an object is part of a constant.
-    pub fn is_frozen(&self, number: u32) -> bool {
+    pub(crate) fn is_frozen(&self, number: u32) -> bool {
         self.held[number as usize].is_frozen
     }
 
     /// Sets the units of work so far, and returns what they were.
-    pub fn replace_work(&self, work: u64) -> u64 {
+    pub(crate) fn replace_work(&self, work: u64) -> u64 {
         self.work.replace(work)
     }
 

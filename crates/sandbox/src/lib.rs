@@ -18,10 +18,10 @@ pub use state::{State, Step};
 /// The size of a module's file.
 pub const FILE_BYTES_MAX: usize = 16 << 20;
 /// The fuel of one step. A block takes about a unit for each of its instructions, on entry.
-pub const FUEL_MAX: u64 = 100_000_000;
+pub(crate) const FUEL_MAX: u64 = 100_000_000;
 /// A module's memory.
-pub const MEMORY_BYTES_MAX: usize = 32 << 20;
+pub(crate) const MEMORY_BYTES_MAX: usize = 32 << 20;
 /// The output of one step.
-pub const OUTPUT_BYTES_MAX: usize = 1 << 20;
+pub(crate) const OUTPUT_BYTES_MAX: usize = 1 << 20;
 /// The depth of calls.
-pub const CALL_DEPTH_MAX: usize = 1000;
+pub(crate) const CALL_DEPTH_MAX: usize = 1000;

@@ -20,7 +20,7 @@ impl Snapshot {
         Snapshot { memory_bytes: memory.len(), globals, blocks }
     }
 
-    pub fn copy_to(&self, memory: &mut [u8], image: &[u8]) {
+    pub(crate) fn copy_to(&self, memory: &mut [u8], image: &[u8]) {
         let (start, rest) = memory.split_at_mut(image.len());
         start.copy_from_slice(image);
         rest.fill(0);

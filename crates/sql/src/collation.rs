@@ -38,16 +38,16 @@ const ACCENTS: [(char, &str); 8] = [
 
 impl Collation {
     pub const BINARY: Collation = Collation { weights: Weights::CodePoints, is_padded: false };
-    pub const PADDED_BINARY: Collation = Collation { is_padded: true, ..Collation::BINARY };
+    pub(crate) const PADDED_BINARY: Collation = Collation { is_padded: true, ..Collation::BINARY };
     const MYSQL: Collation = Collation { weights: Weights::Unicode, is_padded: false };
     const GENERAL: Collation = Collation { weights: Weights::Capitals, is_padded: true };
 
-    pub fn default_of(database: Database) -> Collation {
+    pub(crate) fn default_of(database: Database) -> Collation {
         if database.is_mysql() { Collation::MYSQL } else { Collation::BINARY }
     }
 
     /// The default collation of one of MySQL's character sets.
-    pub fn of_character_set(name: &str) -> Option<Collation> {
+    pub(crate) fn of_character_set(name: &str) -> Option<Collation> {
         match name.to_ascii_lowercase().as_str() {
             "utf8mb4" => Some(Collation::MYSQL),
             "utf8" | "utf8mb3" | "latin1" | "ascii" => Some(Collation::GENERAL),
@@ -73,7 +73,7 @@ impl Collation {
     }
 
     /// A text whose code points are in the order of this collation.
-    pub fn sort_key(self, text: &Arc<str>) -> Arc<str> {
+    pub(crate) fn sort_key(self, text: &Arc<str>) -> Arc<str> {
         if self == Collation::BINARY {
             return text.clone();
         }

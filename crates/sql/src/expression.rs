@@ -115,7 +115,7 @@ impl Comparison {
         }
     }
 
-    pub fn negated(self) -> Comparison {
+    pub(crate) fn negated(self) -> Comparison {
         match self {
             Comparison::Less => Comparison::AtLeast,
             Comparison::AtMost => Comparison::Greater,
@@ -149,12 +149,12 @@ impl Expression {
         !self.any(&|part| matches!(part, Expression::Column(_) | Expression::Proposed(_)))
     }
 
-    pub fn uses_only(&self, columns: &[usize]) -> bool {
+    pub(crate) fn uses_only(&self, columns: &[usize]) -> bool {
         !self.any(&|part| matches!(part, Expression::Column(column) if !columns.contains(column)))
     }
 
     /// The operands of nested `AND`s.
-    pub fn conjuncts(&self) -> Vec<&Expression> {
+    pub(crate) fn conjuncts(&self) -> Vec<&Expression> {
         match self {
             Expression::Apply(Operator::And, all) => all.iter().flat_map(Self::conjuncts).collect(),
             single => vec![single],

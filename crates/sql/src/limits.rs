@@ -9,24 +9,24 @@ pub const STATEMENTS_MAX: usize = 100;
 /// The most rows in all `INSERT` statements together.
 pub const ROWS_MAX: usize = 1_000;
 /// The most unlabelled statements.
-pub const SETUP_STATEMENTS_MAX: usize = 1_200;
+pub(crate) const SETUP_STATEMENTS_MAX: usize = 1_200;
 /// The most tables.
 pub const TABLES_MAX: usize = 20;
 /// The most columns in a table.
 pub const COLUMNS_MAX: usize = 100;
 /// The most indexes on a table.
-pub const INDEXES_MAX: usize = 16;
+pub(crate) const INDEXES_MAX: usize = 16;
 /// The deepest nesting of parentheses.
 pub const NESTING_MAX: usize = 16;
 /// The most operators and words in a statement, outside `CREATE TABLE`'s list of columns. Literals are free.
 pub const OPERATORS_MAX: usize = 400;
 /// The most key ranges that a condition may expand to.
-pub const RANGES_MAX: usize = 500;
+pub(crate) const RANGES_MAX: usize = 500;
 /// The most characters in a computed text.
 pub const TEXT_MAX: usize = 10_000;
 /// The most server states that the search for outcomes follows at once.
 pub const OUTCOMES_MAX: usize = 64;
 /// The most transactions that one search for a serial order replays.
-pub const SERIAL_REPLAYS_MAX: usize = 2_000;
+pub(crate) const SERIAL_REPLAYS_MAX: usize = 2_000;
 /// The largest product of rows, committed statements and committed transactions whose anomaly is named.
-pub const NAMING_WORK_MAX: usize = 50_000;
+pub(crate) const NAMING_WORK_MAX: usize = 50_000;

@@ -69,7 +69,7 @@ impl Range {
     }
 
     /// The prefix that all keys of the range share, if the range is an equality.
-    pub fn equal_prefix(&self) -> Option<&[KeyPart]> {
+    pub(crate) fn equal_prefix(&self) -> Option<&[KeyPart]> {
         let Range { low, high } = self;
         let is_point = low.prefix == high.prefix && !low.is_after && high.is_after;
         (is_point && !low.prefix.is_empty()).then_some(&low.prefix)

@@ -69,27 +69,27 @@ impl Table {
     }
 
     /// A row's values in the columns of an index.
-    pub fn key_values(&self, index: usize, row: &[Value]) -> Row {
+    pub(crate) fn key_values(&self, index: usize, row: &[Value]) -> Row {
         self.indexes[index].columns.iter().map(|&column| row[column].clone()).collect()
     }
 
-    pub fn key_part(&self, column: usize, row: &[Value]) -> KeyPart {
+    pub(crate) fn key_part(&self, column: usize, row: &[Value]) -> KeyPart {
         row[column].key_part(self.columns[column].kind.collation())
     }
 
     /// The part of a row's key that must be unique. A key with NULL has no duplicates.
-    pub fn unique_key(&self, index: usize, row: &[Value]) -> Option<Key> {
+    pub(crate) fn unique_key(&self, index: usize, row: &[Value]) -> Option<Key> {
         let Index { is_unique, declared, .. } = self.indexes[index];
         let key = is_unique.then(|| Key::from(&self.key(index, row)[..declared]))?;
         (!key.contains(&KeyPart::Null)).then_some(key)
     }
 
     /// True if two rows differ in a column of an index, even where the collation calls them equal.
-    pub fn changes_index(&self, index: usize, old: &[Value], new: &[Value]) -> bool {
+    pub(crate) fn changes_index(&self, index: usize, old: &[Value], new: &[Value]) -> bool {
         self.indexes[index].columns.iter().any(|&column| old[column] != new[column])
     }
 
-    pub fn visible_columns(&self) -> impl Iterator<Item = usize> {
+    pub(crate) fn visible_columns(&self) -> impl Iterator<Item = usize> {
         (0..self.columns.len()).filter(|&column| !self.columns[column].is_hidden)
     }
 

@@ -117,7 +117,8 @@ pub(crate) enum Contention {
 }
 
 impl Locking {
-    pub const EXCLUSIVE: Locking = Locking { mode: Mode::Exclusive, contention: Contention::Wait };
+    pub(crate) const EXCLUSIVE: Locking =
+        Locking { mode: Mode::Exclusive, contention: Contention::Wait };
     pub const SHARED: Locking = Locking { mode: Mode::Shared, contention: Contention::Wait };
 }
 
@@ -200,7 +201,7 @@ impl Scan {
     }
 
     /// The number of matching rows after which the statement needs no more.
-    pub fn rows_needed(&self) -> usize {
+    pub(crate) fn rows_needed(&self) -> usize {
         self.limit.map_or(usize::MAX, |limit| limit.saturating_add(self.offset))
     }
 

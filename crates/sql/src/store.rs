@@ -27,7 +27,7 @@ impl TransactionId {
         TransactionId(first_statement as u8 + 1)
     }
 
-    pub fn first_statement(self) -> usize {
+    pub(crate) fn first_statement(self) -> usize {
         usize::from(self.0) - 1
     }
 }

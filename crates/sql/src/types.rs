@@ -34,7 +34,7 @@ pub(crate) enum Type {
 
 impl Type {
     pub const INT: Type = Type::Integer { bits: 32, is_unsigned: false };
-    pub const BIGINT: Type = Type::Integer { bits: 64, is_unsigned: false };
+    pub(crate) const BIGINT: Type = Type::Integer { bits: 64, is_unsigned: false };
     pub const DECIMAL: Type = Type::Decimal { size: None, is_unsigned: false };
 
     pub fn text(collation: Collation) -> Type {
@@ -46,7 +46,7 @@ impl Type {
         if database.is_mysql() { Type::INT } else { Type::Boolean }
     }
 
-    pub fn is_integer(self) -> bool {
+    pub(crate) fn is_integer(self) -> bool {
         matches!(self, Type::Integer { .. })
     }
 
@@ -62,7 +62,7 @@ impl Type {
         matches!(self, Type::Date | Type::Timestamp)
     }
 
-    pub fn is_comparable_with(self, other: Type) -> bool {
+    pub(crate) fn is_comparable_with(self, other: Type) -> bool {
         self == Type::Null || other == Type::Null || self.family() == other.family()
     }
 

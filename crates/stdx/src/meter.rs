@@ -1,7 +1,7 @@
 //! Counts units of work, so that a limit is reached at the same place on every machine.
 //!
 //! Whoever works calls [`add`]; whoever wants to know holds a [`Meter`]. The count belongs to the thread,
-//! because the released interfaces between the two have no place for it. A meter starts at zero, so nothing
+//! so that no handler of a protocol has to pass it on. A meter starts at zero, so nothing
 //! that happened before it shows in its count.
 
 use std::cell::Cell;

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 use std::fmt::Display;
-use std::io::{BufRead, Write};
+use std::io::BufRead;
 
 use serde::{Deserialize, Serialize};
 
@@ -243,15 +243,6 @@ impl Event {
     }
 }
 
-/// Writes a line of a recording.
-///
-/// # Errors
-/// The writer's.
-pub fn write_line(to: &mut impl Write, line: &impl Serialize) -> std::io::Result<()> {
-    serde_json::to_writer(&mut *to, line)?;
-    to.write_all(b"\n")
-}
-
 /// A recording, as it was read.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Trace {
@@ -330,8 +321,11 @@ mod tests {
     fn what_is_written_is_read_again() {
         let trace = read(RECORDED.as_bytes()).unwrap();
         let mut written = Vec::new();
-        write_line(&mut written, &trace.header).unwrap();
-        trace.events.iter().for_each(|event| write_line(&mut written, event).unwrap());
+        use std::io::Write;
+        writeln!(written, "{}", serde_json::to_string(&trace.header).unwrap()).unwrap();
+        for event in &trace.events {
+            writeln!(written, "{}", serde_json::to_string(event).unwrap()).unwrap();
+        }
         assert_eq!(String::from_utf8(written).unwrap(), RECORDED);
     }
 

@@ -48,7 +48,7 @@ pub fn execute(arguments: &RunArguments) -> Result<Ending, Diagnostic> {
     let run = arguments.run.read()?;
     if let Some(path) = &arguments.history {
         let history = history(&run)?;
-        // Earlier releases wrote the same text, without the checksum that marks a history as ours.
+        // A stored history may have the same text without the checksum that marks it as ours.
         let mut outputs = arguments.run.outputs().expecting(&history);
         outputs.reserve("--history", path, Kind::History)?.replace(history)?;
     }

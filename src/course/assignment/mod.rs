@@ -79,7 +79,6 @@ impl Requirement {
 
 /// Why a text is refused before any of its handlers runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Refusal {
     /// Its `#:` lines or its gaps are malformed.
     Unreadable(TextError),

@@ -25,7 +25,7 @@ use fault::{Fault, Prelude};
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use models::subjects_with_a_table;
 use plan::Plan;
-pub use table::{Cell, Latencies, Latency, Measures, Mood, Row, Spread, Table};
+pub use table::{Cell, Latencies, Row, Table};
 use trial::Trial;
 
 /// The default number of runs of each row.

@@ -12,7 +12,6 @@ use super::{Experiment, Sample, narration, words};
 /// The table of failures.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Table {
     /// Of the four columns.
     #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
@@ -33,7 +32,6 @@ pub struct Table {
 /// One fault.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Row {
     /// `fail`, `cut`, or `link` for one of several links.
     pub fault: &'static str,
@@ -62,7 +60,6 @@ pub struct Row {
 /// An answer in words.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Cell {
     /// The answer.
     #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
@@ -78,7 +75,6 @@ pub struct Cell {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Mood {
     /// Nothing to remark.
     Plain,
@@ -94,7 +90,6 @@ pub enum Mood {
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct Measures {
     /// For each site, the runs in which its client still writes.
     pub writing_runs: Vec<usize>,
@@ -123,7 +118,6 @@ pub struct Measures {
 /// A time over several runs.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Spread {
     /// The shortest.
     pub min: u64,
@@ -136,7 +130,6 @@ pub struct Spread {
 /// The latency of a write from each site.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Latencies {
     /// When it was measured, and who led.
     #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
@@ -149,7 +142,6 @@ pub struct Latencies {
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
-#[non_exhaustive]
 pub struct Latency {
     /// The time, or why there is none.
     #[cfg_attr(test, ts(as = "stdx::Untranslated"))]

@@ -2,6 +2,7 @@
 
 mod worst_case;
 
+use super::table::{Mood, Spread};
 use super::*;
 use crate::scenario::text;
 use crate::timeline::{BranchId, Timeline};

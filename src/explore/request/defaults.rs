@@ -53,8 +53,8 @@ pub(in crate::explore) fn add_further_offers(plan: &mut Plan) {
     plan.offers.extend(further);
 }
 
-/// Decides [`Defaults::must_widen`]: true for a user's design. Older source code keeps its released default.
-/// So does an unedited example without `budget(…)`, like a built-in protocol.
+/// Decides [`Defaults::must_widen`]: true for a user's design. Other source code keeps the default by which
+/// stored tasks are graded. So does an unedited example without `budget(…)`, like a built-in protocol.
 pub(super) fn must_widen(scenario: &Scenario) -> bool {
     let config = &scenario.config;
     let is_example =

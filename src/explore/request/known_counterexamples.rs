@@ -98,8 +98,8 @@ impl<'a> Hunt<'a> {
         scenario(self.named, &self.header, None)
     }
 
-    /// True if it is about the protocol of a scenario. An example counts in its present and its released
-    /// versions; of a text that was edited nothing is known.
+    /// True if it is about the protocol of a scenario. An example counts in every version that a stored link
+    /// may carry; of a text that was edited nothing is known.
     pub fn is_about(&self, scenario: &Scenario) -> bool {
         let (sheet, definition) = (scenario.sheet(), &scenario.config.definition);
         let has_text = || match definition {

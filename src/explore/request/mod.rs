@@ -28,7 +28,7 @@ pub(super) use defaults::add_further_offers;
 pub(crate) use known_counterexamples::all_known;
 pub use known_counterexamples::{Hunt, hunt, hunts};
 pub use options::{SearchOptions, options};
-pub use plan::{Goal, OFFERS_MAX, Plan, Reductions, WAIT_MS};
+pub use plan::{Goal, OFFERS_MAX, Plan, Reductions};
 pub(crate) use plan::{budgeted_event_of, leads};
 pub(crate) use properties::LIVENESS;
 pub use properties::{ANSWERED, CONVERGED, Properties, UNREPAIRED};

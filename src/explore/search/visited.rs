@@ -34,11 +34,6 @@ impl Visited {
         self.count
     }
 
-    /// True if there is no state.
-    pub fn is_empty(&self) -> bool {
-        self.count == 0
-    }
-
     /// The size in bytes.
     pub fn bytes(&self) -> u64 {
         self.shards.iter().map(|shard| shard.bytes() as u64).sum()

@@ -45,8 +45,8 @@ impl Branch {
         }
     }
 
-    /// The label of the move `step` with these outcomes; `None` if it has no choices. [`Move`] is public API
-    /// with no field for outcomes, so the label is a `Deliver` with a hash that belongs to no message.
+    /// The label of the move `step` with these outcomes; `None` if it has no choices. A label only has to
+    /// tell a state's moves apart, so it is a `Deliver` with a hash that belongs to no message.
     pub(super) fn step(&self, step: &Move) -> Option<Move> {
         (!self.outcomes.is_empty()).then(|| Move::Deliver(scramble(step.key() ^ self.hash)))
     }

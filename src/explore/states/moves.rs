@@ -49,7 +49,7 @@ impl Move {
         match self {
             Move::Deliver(hash) => *hash,
             Move::Act(ActionKind::NodeAction { node, action }) => {
-                // Random walks choose by this key, so another constant would give each seed another run.
+                // Random walks choose by this key, and stored tasks name their seeds.
                 scramble(u64::from(node.0) << 32 | u64::from(*action) << 16 | 0xFFFE)
             }
             other => hash_of(other),

@@ -22,7 +22,6 @@ use files::Kind;
 use stdx::Phrase;
 
 /// A claim and its position.
-#[non_exhaustive]
 pub struct Found {
     /// From 1; for a block, the line before its text.
     pub line: usize,
@@ -45,7 +44,6 @@ enum Markup {
 
 /// A part of a document that can be checked.
 #[derive(Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Claim {
     /// A scenario's text. Line `n` of a block is line `Found::line + n` of the document.
     Text {

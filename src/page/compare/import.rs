@@ -1,4 +1,4 @@
-//! Makes a comparison of a run's link: for the main page's entry, and for released addresses with `with=`.
+//! Makes a comparison of a run's link: for the main page's entry, and for stored addresses with `with=`.
 
 use super::edit::{side_beside, split_header, with_line};
 use crate::model::action::ActionKind;

@@ -62,6 +62,7 @@ pub(crate) use writing::protocol_problems;
 pub use writing::{ProtocolText, TextProblem, protocol_text, shipped_text};
 
 use crate::model::ids::{ClientId, MessageId, NodeId};
+#[cfg(target_arch = "wasm32")]
 use crate::model::view::NodeView;
 use crate::scenario::blocks::Blocks;
 use crate::scenario::{Language, Words, print_network_of, print_workload};
@@ -395,12 +396,8 @@ impl Session {
         self.notes().into_iter().take_while(|note| note.index <= index).last()
     }
 
-    /// A node now and before the last action.
-    pub fn inspect(&self, node: u16) -> Option<Inspection> {
-        self.inspect_by(node, World::node_view)
-    }
-
     /// The same in one of a world's two views of a node.
+    #[cfg(target_arch = "wasm32")]
     pub(crate) fn inspect_by(
         &self,
         node: u16,

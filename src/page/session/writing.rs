@@ -244,7 +244,7 @@ fn are_same((one, other): (&EventRecord, &EventRecord), (old, new): (&Sheet, &Sh
         && one.violated.is_some() == other.violated.is_some()
 }
 
-/// True if a source keeps at least half of an older one's lines; else it is another protocol.
+/// True if a source keeps at least half of the previous one's lines; else it is another protocol.
 fn is_edit_of(new: &str, old: &str) -> bool {
     // A sample of the lines, since this runs at every keystroke.
     let lines = old.lines().filter(|line| !line.is_empty()).step_by(old.len() / 2000 + 1);

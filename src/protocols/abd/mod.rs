@@ -56,7 +56,7 @@ mod wording;
 
 pub use invariants::Ghost;
 pub use message::Message;
-pub use state::{Disk, Known, Node, Operation, Phase, Put, Round, Tag, Version};
+pub use state::{Disk, Node, Phase, Put, Tag, Version};
 
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};

@@ -53,7 +53,7 @@ mod wording;
 
 pub use invariants::Ghost;
 pub use message::Message;
-pub use state::{Content, Disk, Items, Node, Rumor, Stamp, Version, Written};
+pub use state::{Content, Disk, Node, Stamp, Version};
 
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};

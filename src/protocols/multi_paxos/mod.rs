@@ -53,7 +53,7 @@ use std::sync::Arc;
 pub use invariants::Ghost;
 pub use message::Message;
 pub use pvalue::{Ballot, Command, Pvalue, Slots};
-pub use state::{Candidate, Disk, Leader, Node, Proposal, Quorums, Role};
+pub use state::{Disk, Node, Proposal, Quorums, Role};
 
 use crate::model::ids::{ClientId, NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};

@@ -156,16 +156,6 @@ impl<T: Hash> Slots<T> {
             .collect()
     }
 
-    /// The number of slots that are not empty.
-    pub fn len(&self) -> usize {
-        self.entries.len()
-    }
-
-    /// True if every slot is empty.
-    pub fn is_empty(&self) -> bool {
-        self.entries.is_empty()
-    }
-
     /// A number that differs where the contents do.
     pub fn digest(&self) -> u64 {
         self.digest
@@ -205,6 +195,6 @@ mod tests {
         assert_eq!(one.run(1, 64).len(), 2);
         assert_eq!(one.run(3, 64).len(), 0);
         assert_eq!(one.run(1, 1).len(), 1);
-        assert_eq!((one.last(), one.len()), (4, 3));
+        assert_eq!((one.last(), one.entries.len()), (4, 3));
     }
 }

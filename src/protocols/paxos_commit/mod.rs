@@ -48,7 +48,7 @@ mod wording;
 
 pub use super::bank::Ghost;
 pub use message::Message;
-pub use state::{Accepted, Acceptor, Ballot, Disk, Leading, Node, NodeIndex};
+pub use state::{Ballot, Disk, Node};
 
 use super::bank::{self, COORDINATOR, State};
 use crate::model::ids::{NodeId, RuleSet, TimerId};

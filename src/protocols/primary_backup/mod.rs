@@ -66,10 +66,10 @@ mod succession;
 mod view;
 mod wording;
 
-pub use history::{History, Update};
+pub use history::Update;
 pub use invariants::Ghost;
 pub use message::Message;
-pub use state::{Disk, Held, Node, Primary, Role, Round, Service, View, Waiting};
+pub use state::{Disk, Node, Primary, Role, Round, Service, View};
 
 use std::sync::Arc;
 

@@ -60,7 +60,7 @@ mod wording;
 
 pub use invariants::Ghost;
 pub use message::Message;
-pub use state::{Answered, Disk, Made, Node, Operation, Phase, Round};
+pub use state::{Disk, Node, Operation, Phase};
 pub use version::{Stamp, Version};
 
 use crate::model::ids::{NodeId, RuleSet, TimerId};

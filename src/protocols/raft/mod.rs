@@ -66,9 +66,7 @@ pub use configuration::Configuration;
 pub use invariants::Ghost;
 pub(super) use invariants::INVARIANTS;
 pub use log::{Command, Entry, Log};
-pub use membership::Change;
 pub use message::{AppendResult, Message};
-pub use snapshot::Snapshot;
 pub use state::{Disk, Leader, Node, Role};
 
 use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};

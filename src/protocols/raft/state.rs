@@ -65,7 +65,7 @@ pub struct Node {
 
 /// The role of a node.
 #[derive(Clone, Debug, Hash)]
-#[allow(clippy::large_enum_variant)] // Only one per node; boxing would break the public API.
+#[allow(clippy::large_enum_variant)] // There is only one per node.
 pub enum Role {
     /// Follows a leader, or waits to hear from one.
     Follower,

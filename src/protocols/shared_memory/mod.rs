@@ -60,8 +60,8 @@ mod view;
 mod wording;
 
 pub use invariants::Ghost;
-pub use message::{Access, AccessId, Content, Message, Place};
-pub use state::{Answered, Disk, Memory, Node, Seen, Step, Task, Word, Work, Write};
+pub use message::{Access, Message};
+pub use state::{Disk, Node, Seen, Step, Task, Word, Work};
 
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};

@@ -53,7 +53,7 @@ mod wording;
 
 pub use super::bank::Ghost;
 pub use message::Message;
-pub use state::{Disk, Node, Quorums, Voting};
+pub use state::{Disk, Node, Quorums};
 
 use super::bank::{self, COORDINATOR, State};
 use crate::model::ids::{NodeId, RuleSet, TimerId};

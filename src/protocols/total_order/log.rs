@@ -79,11 +79,6 @@ impl Log {
         self.entries.len() as u64
     }
 
-    /// True if there is none.
-    pub fn is_empty(&self) -> bool {
-        self.entries.is_empty()
-    }
-
     /// The message at a place, counted from one.
     pub fn get(&self, place: u64) -> Option<&Arc<Entry>> {
         self.entries.get(usize::try_from(place.checked_sub(1)?).ok()?)

@@ -61,8 +61,7 @@ use std::sync::Arc;
 pub use invariants::Ghost;
 pub use log::{Cast, CastId, Entry, Log};
 pub use message::Message;
-pub use recovery::{Recovery, Told};
-pub use state::{Collector, Disk, Node, Role};
+pub use state::{Disk, Node, Role};
 
 use crate::model::ids::{ClientId, NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};

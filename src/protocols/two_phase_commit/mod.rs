@@ -48,7 +48,7 @@ mod wording;
 
 pub use invariants::Ghost;
 pub use message::Message;
-pub use state::{Disk, Node, Voting};
+pub use state::{Disk, Node};
 
 use super::bank::{self, COORDINATOR, State};
 use crate::model::ids::{NodeId, RuleSet, TimerId};

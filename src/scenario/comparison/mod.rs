@@ -34,7 +34,7 @@ pub(crate) const LENGTH_MS_MAX: u64 = 60_000;
 pub(crate) const CALLS_MAX: usize = 200;
 pub(crate) const FAULTS_MAX: usize = 50;
 
-/// The built-in comparisons, by their released names. The page opens with the first.
+/// The built-in comparisons, by the names in stored addresses. The page opens with the first.
 pub(crate) const QUESTIONS: [(&str, &str); 9] = [
     ("quorums", include_str!("questions/quorums.txt")),
     ("consensus", include_str!("questions/consensus.txt")),

@@ -6,7 +6,6 @@ use stdx::{Phrase, Say, phrase};
 ///
 /// Each is shown as one sentence that says where, what was found and what was expected.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum LinkError {
     /// There is nothing.
     Empty,

@@ -461,7 +461,7 @@ impl Check {
 
     /// Explains a violation that a stale read or two conflicting operations prove; `None` if it needs
     /// minimising.
-    pub fn immediate_explanation(
+    pub(crate) fn immediate_explanation(
         &self,
         history: &History,
         model: Model,
@@ -531,7 +531,7 @@ impl Check {
 
     /// The indices of the records that have no legal order, and a cut-off time: operations that return
     /// later count as pending.
-    pub fn failed_records(&self) -> (Vec<u32>, u64) {
+    pub(crate) fn failed_records(&self) -> (Vec<u32>, u64) {
         let ops = &self.compiled.ops;
         let records = |indices: &[u32]| indices.iter().map(|at| ops[*at as usize].record).collect();
         match (&self.window, self.parts.get(self.at).and_then(Subproblem::indices)) {

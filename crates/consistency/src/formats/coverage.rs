@@ -40,7 +40,7 @@ impl Coverage {
     }
 
     /// Fails if the `count` operations read so far leave no room for another under the limit.
-    pub fn admit(&self, count: usize, line: u32) -> Result<(), FileError> {
+    pub(crate) fn admit(&self, count: usize, line: u32) -> Result<(), FileError> {
         if count < self.operations_max {
             return Ok(());
         }
@@ -50,7 +50,7 @@ impl Coverage {
         })
     }
 
-    pub fn ignore_field(&mut self, name: &str) {
+    pub(crate) fn ignore_field(&mut self, name: &str) {
         if self.fields.len() <= LISTED_MAX && !self.fields.iter().any(|known| known == name) {
             self.fields.push(name.to_owned());
         }

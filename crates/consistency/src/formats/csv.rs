@@ -96,7 +96,7 @@ impl<'a> Columns<'a> {
         Ok(Columns { table, uses, fields })
     }
 
-    pub fn column_of(&self, field: &str) -> Option<usize> {
+    pub(crate) fn column_of(&self, field: &str) -> Option<usize> {
         self.uses.iter().position(|it| it.fields().contains(&field))
     }
 

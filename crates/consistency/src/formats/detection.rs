@@ -59,7 +59,7 @@ impl Detected {
     }
 
     /// True if the user can map the format's fields.
-    pub fn has_names(&self) -> bool {
+    pub(crate) fn has_names(&self) -> bool {
         !matches!(self.format, Format::Etcd | Format::Log | Format::Robustness)
     }
 

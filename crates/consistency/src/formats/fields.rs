@@ -144,7 +144,7 @@ impl<'a> Fields<'a> {
     }
 
     /// Fails if a mapped column was not met.
-    pub fn check_met(&self, line: u32) -> Result<(), FileError> {
+    pub(crate) fn check_met(&self, line: u32) -> Result<(), FileError> {
         let met = self.met.borrow();
         match self.mapping.columns().find(|(_, name)| !met.iter().any(|it| it == name)) {
             Some((_, name)) => Err(FileError::no_column(line, name)),
@@ -157,7 +157,7 @@ impl<'a> Fields<'a> {
         coverage.unwanted = met.into_iter().filter(|it| self.use_of(it) == Use::Ignored).collect();
     }
 
-    pub fn use_of(&self, column: &str) -> Use {
+    pub(crate) fn use_of(&self, column: &str) -> Use {
         let field = |name: &str| self.layout.fields.iter().find(|it| it.eq_ignore_ascii_case(name));
         let mapped = self.mapping.columns().filter(|(_, name)| name.eq_ignore_ascii_case(column));
         let mut fields: Vec<&str> = mapped.filter_map(|(name, _)| field(name).copied()).collect();
@@ -214,7 +214,7 @@ impl<'a> Fields<'a> {
     }
 
     /// True if the user writes nil like this.
-    pub fn is_nil(&self, text: &str) -> bool {
+    pub(crate) fn is_nil(&self, text: &str) -> bool {
         self.mapping.words().any(|(ours, theirs)| ours == NIL && theirs.eq_ignore_ascii_case(text))
     }
 

@@ -35,7 +35,6 @@ pub use error::FileError;
 pub use file::{BYTES_MAX, HistoryFile, OPERATIONS_MAX, Reading, read, read_as};
 pub use folder::{RUN_FILES, history_in, omitted_from};
 pub use jsonl_writer::write;
-#[doc(hidden)]
 pub use preview::Preview;
 pub use recorded::{FORMATS, Format, Recorded, client_name, named};
 pub use subjects::{SUBJECTS, Subject};

@@ -72,7 +72,7 @@ impl Subject {
     }
 
     /// The entry for a plain type of object, without any workload's special rules.
-    pub fn of_object(object: Object) -> &'static Subject {
+    pub(crate) fn of_object(object: Object) -> &'static Subject {
         SUBJECTS.iter().find(|subject| subject.object == object).unwrap_or(&SUBJECTS[0])
     }
 }

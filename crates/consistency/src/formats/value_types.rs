@@ -44,7 +44,7 @@ impl<'a> ValueTypes<'a> {
 
     /// True if strings must keep their quotes, because the history mixes types. False if it sums or
     /// concatenates values, which quotes would break.
-    pub fn need_quotes(&self, recorded: &Recorded) -> bool {
+    pub(crate) fn need_quotes(&self, recorded: &Recorded) -> bool {
         let computes = |record: &Record| match &record.command {
             Command::Append(_) => recorded.object != Object::List,
             Command::Transaction(steps) => steps.iter().any(|it| matches!(it, Step::Transfer(..))),

@@ -69,7 +69,7 @@ impl Op {
 
     /// True if the search can place the operation without branching once its result matches the state: a
     /// completed read or refusal that is not the snapshot of a writing transaction.
-    pub fn can_place_eagerly(&self) -> bool {
+    pub(crate) fn can_place_eagerly(&self) -> bool {
         self.required && !self.is_snapshot && !self.mutates()
     }
 }
@@ -94,7 +94,7 @@ pub(crate) struct Compiled {
 impl Compiled {
     /// The cost of one search step on this history, relative to a step on a single register. It grows
     /// with the number of keys and the size of values, which a step copies and hashes.
-    pub fn step_weight(&self) -> u64 {
+    pub(crate) fn step_weight(&self) -> u64 {
         let size = |step: &KeyEffect| match step.effect {
             Effect::Read(value) => self.spec.texts.text(value).len() / 64,
             Effect::Items(items) => self.spec.sequences.items(items).len() / 8,

@@ -81,7 +81,7 @@ pub fn short(text: &str, most: usize) -> String {
 }
 
 /// Estimates a label's width in pixels, with padding. Non-ASCII characters count almost double.
-pub fn label_width(label: &str) -> u32 {
+pub(crate) fn label_width(label: &str) -> u32 {
     let tenths: u32 = label.chars().map(|c| if c.is_ascii() { 67 } else { 120 }).sum();
     tenths / 10 + 14
 }

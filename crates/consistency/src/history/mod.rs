@@ -13,7 +13,8 @@ mod semantics;
 pub(crate) mod specification;
 pub(crate) mod writers;
 
-pub use label::{LABEL_MAX, label, label_width, short};
+pub(crate) use label::label_width;
+pub use label::{LABEL_MAX, label, short};
 pub use object::{OBJECTS, Object};
 pub use record::{Answer, Command, Contents, History, Record, Step, Text, Value};
 pub use semantics::{Cells, Deed, Told, perform};

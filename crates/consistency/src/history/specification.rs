@@ -164,7 +164,7 @@ impl Specification {
     }
 
     /// Extracts one key's state from the combined state of all keys.
-    pub fn key_state(&self, state: u32, key: u32) -> u32 {
+    pub(crate) fn key_state(&self, state: u32, key: u32) -> u32 {
         if self.keys == 1 { state } else { self.sequences.items(state)[key as usize] }
     }
 

@@ -112,7 +112,6 @@ impl Judging {
     }
 
     /// The columns of a text, for the page. `object` is as for [`Judging::open`].
-    #[doc(hidden)]
     pub fn preview(text: &str, object: &str, is_readable: bool) -> Option<Preview> {
         let options = Options::parse(None, Some(object)).ok()?;
         Preview::of(text, &options.reading, &options.mapping, is_readable)

@@ -251,7 +251,7 @@ impl Relation {
 
     /// The pairs among the `kept` operations that transitivity does not imply, as indices into `kept`.
     /// An operation on a cycle is paired with itself.
-    pub fn transitive_reduction(&self, kept: &[u32]) -> Pairs {
+    pub(crate) fn transitive_reduction(&self, kept: &[u32]) -> Pairs {
         let mut order: Vec<(u32, u32)> =
             (0..).zip(kept).map(|(index, op)| (self.size(*op), index)).collect();
         compact_sort::pairs(&mut order);

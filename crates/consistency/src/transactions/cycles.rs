@@ -36,7 +36,7 @@ impl Graph {
     /// The search stays inside the components of `around`. When `steps` run out, it returns the
     /// shortest cycle so far. If `around` has the same kinds of edge as `view`, it continues until it
     /// has found one.
-    pub fn shortest_cycle(
+    pub(crate) fn shortest_cycle(
         &self,
         first: Kinds,
         view: View,
@@ -89,7 +89,7 @@ impl Graph {
 
     /// A shortest cycle through the transaction `from`, even if the view otherwise excludes that
     /// transaction.
-    pub fn cycle_through(&self, from: u32, view: View) -> Option<Vec<Hop>> {
+    pub(crate) fn cycle_through(&self, from: u32, view: View) -> Option<Vec<Hop>> {
         let count = self.nodes(view) as usize;
         let mut walk =
             Bfs { number: 0, seen: vec![NONE; count], parents: vec![(NONE, NONE); count] };
@@ -185,7 +185,7 @@ impl Graph {
 
     /// Finds a candidate on a cycle that leaves it by an edge of a kind in `first` and returns within
     /// the acyclic `view`. Tests 64 candidates per pass with bit masks. `Err` if `steps` run out.
-    pub fn first_on_cycle(
+    pub(crate) fn first_on_cycle(
         &self,
         first: Kinds,
         view: View,

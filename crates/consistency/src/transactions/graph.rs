@@ -293,7 +293,7 @@ impl Graph {
     }
 
     /// A copy of the graph with additional edges.
-    pub fn with_edges(&self, more: &[Edge]) -> Graph {
+    pub(crate) fn with_edges(&self, more: &[Edge]) -> Graph {
         let mut graph = Graph {
             edges: self.edges.clone(),
             starts: Vec::new(),

@@ -287,12 +287,12 @@ fn take_record(function: &mut Function, class: &Class) {
 
 impl Function {
     /// True for the `default_factory` of a field, which no code can name.
-    pub fn is_factory(&self) -> bool {
+    pub(crate) fn is_factory(&self) -> bool {
         self.name.contains('.')
     }
 
     /// True if the source gives this handler one input for its whole message.
-    pub fn takes_record(&self) -> bool {
+    pub(crate) fn takes_record(&self) -> bool {
         matches!(self.body.first(), Some((_, Statement::Assign(.., spot))) if *spot == self.spot)
     }
 }

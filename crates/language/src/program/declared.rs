@@ -30,7 +30,7 @@ pub(super) struct Variant {
 }
 
 impl Declared {
-    pub fn is_literal(&self) -> bool {
+    pub(crate) fn is_literal(&self) -> bool {
         fn is_literal(value: &Expression) -> bool {
             !matches!(value, Expression::Name(_) | Expression::Call(_))
                 && value.operands().into_iter().all(is_literal)

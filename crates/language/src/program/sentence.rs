@@ -13,7 +13,6 @@ use stdx::phrase;
 const INPUTS: [&str; 4] = ["event", "before", "sent", "nodes"];
 
 /// An event or a message, which the function gets as a dictionary.
-#[doc(hidden)]
 pub struct EventFields<'a> {
     entries: Vec<(&'a str, Value)>,
     /// Adds its kind and its fields. A field whose name is taken gets a trailing underscore.
@@ -21,7 +20,6 @@ pub struct EventFields<'a> {
 }
 
 /// The step that a sentence describes.
-#[doc(hidden)]
 pub struct SentenceInputs<'a> {
     event: EventFields<'a>,
     before: &'a Node,
@@ -31,12 +29,14 @@ pub struct SentenceInputs<'a> {
 }
 
 impl<'a> EventFields<'a> {
+    /// From named values, and the message whose fields follow them.
     pub fn new(entries: Vec<(&'a str, Value)>, message: Option<&'a Message>) -> Self {
         EventFields { entries, message }
     }
 }
 
 impl<'a> SentenceInputs<'a> {
+    /// From the event, the node before and after it, and what the node has sent.
     pub fn new(
         event: EventFields<'a>,
         [before, after]: [&'a Node; 2],
@@ -57,7 +57,6 @@ impl Program {
     }
 
     /// The function's result as the one root of a graph; `None` if there is no such function.
-    #[doc(hidden)]
     pub fn evaluate_sentence<'a>(
         &'a self,
         name: &str,

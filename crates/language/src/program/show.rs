@@ -11,7 +11,7 @@ use crate::value::{Graph, Object, Value};
 use stdx::phrase;
 
 /// Fields that may be shown in a way of their own, by the words of `show(…)`.
-pub const SHOWN: [&str; 6] = ["role", "period", "log", "badge", "cut", "node"];
+pub(crate) const SHOWN: [&str; 6] = ["role", "period", "log", "badge", "cut", "node"];
 /// The further words, which describe a figure.
 const DRAWN: [&str; 21] = [
     "arrange", "apart", "order", "ticks", "place", "keys", "table", "rows", "tally", "need",

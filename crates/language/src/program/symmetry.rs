@@ -63,7 +63,6 @@ impl Program {
     }
 
     /// The places at which the code tells its usual nodes apart.
-    #[doc(hidden)]
     pub fn asymmetries(&self) -> Vec<Problem> {
         self.symmetry(self.usual_nodes, &[], self.design.is_ordered).err().unwrap_or_default()
     }

@@ -63,7 +63,7 @@ impl Program {
 
 impl<O: Observer> Run<'_, O> {
     /// A value as the one root of a graph. A plain one costs no work.
-    pub fn graph_of(&self, value: Value) -> Graph {
+    pub(crate) fn graph_of(&self, value: Value) -> Graph {
         match value {
             Value::Object(_) => self.heap.graph(&[value]),
             _ => Graph { roots: vec![value], objects: Vec::new() },

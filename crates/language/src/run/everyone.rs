@@ -93,7 +93,7 @@ impl<O: Observer> Run<'_, O> {
     }
 
     /// See [`crate::Step::others`]. Each node gets a graph of its own, so no object stays shared.
-    pub fn accessed_nodes(&self) -> Vec<(u16, Option<Node>)> {
+    pub(crate) fn accessed_nodes(&self) -> Vec<(u16, Option<Node>)> {
         let changed = |index: usize| {
             let node = self.heap.graph(&self.others.fields[index]);
             (node != *self.environment.everyone[index].0).then_some(node)

@@ -66,7 +66,7 @@ impl<O: Observer> Run<'_, O> {
     }
 
     /// True while a constant is computed, which Python does before any handler runs.
-    pub fn is_in_constant(&self) -> bool {
+    pub(crate) fn is_in_constant(&self) -> bool {
         !self.computing.is_empty()
     }
 

@@ -101,11 +101,11 @@ impl Conditions {
         all.push(new);
     }
 
-    pub fn start_clause(&mut self) {
+    pub(crate) fn start_clause(&mut self) {
         self.clauses.push(Clause::default());
     }
 
-    pub fn start_turn(&mut self) {
+    pub(crate) fn start_turn(&mut self) {
         *self.innermost() = Findings::default();
     }
 
@@ -117,7 +117,7 @@ impl Conditions {
         self.clauses[first].decisive.get_or_insert(found);
     }
 
-    pub fn end_clause(&mut self) {
+    pub(crate) fn end_clause(&mut self) {
         if let Some(mut found) = self.clauses.pop().and_then(|clause| clause.decisive) {
             self.innermost().take_from(&mut found);
         }

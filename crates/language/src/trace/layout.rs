@@ -95,7 +95,7 @@ impl Layout {
     }
 
     /// The line of the `elif` whose block begins on a line.
-    pub fn elif_before(&self, line: u32) -> u32 {
+    pub(crate) fn elif_before(&self, line: u32) -> u32 {
         let before =
             &self.logical_lines[..self.logical_lines.partition_point(|it| it.start.line <= line)];
         let head = before.iter().rfind(|it| is_word(&self.tokens[it.tokens.start].0, "elif"));

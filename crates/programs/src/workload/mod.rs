@@ -227,7 +227,7 @@ impl Workload {
     }
 
     /// True if nodes must come to agree, which the last reads show.
-    pub fn must_agree(self) -> bool {
+    pub(crate) fn must_agree(self) -> bool {
         use Workload::{Broadcast, GCounter, GSet, PnCounter};
         matches!(self, Broadcast | GSet | GCounter | PnCounter)
     }
@@ -244,7 +244,7 @@ impl Workload {
 
     /// The requests that each node is asked after all has healed: what it knows then, and that it answers at
     /// all. Of a store they read what clients have written.
-    pub fn last_requests(self, operations: &[Operation]) -> Vec<Value> {
+    pub(crate) fn last_requests(self, operations: &[Operation]) -> Vec<Value> {
         /// More would take long, and show no more.
         const KEYS_MAX: usize = 5;
         fn latest<'a>(all: impl DoubleEndedIterator<Item = &'a Value>) -> Vec<&'a Value> {

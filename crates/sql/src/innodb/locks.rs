@@ -158,7 +158,7 @@ impl LockTable {
     }
 
     /// Splits a gap at a new record: the locks on the gap before `next` now cover both parts.
-    pub fn split_gap(&mut self, index: IndexId, new: &Target, next: &Target) {
+    pub(crate) fn split_gap(&mut self, index: IndexId, new: &Target, next: &Target) {
         let claims = self.queue(index, next).map(|entry| entry.claim);
         let on_gap = claims.filter(|claim| matches!(claim.extent, Extent::Gap | Extent::NextKey));
         for claim in Vec::from_iter(on_gap) {
@@ -167,7 +167,7 @@ impl LockTable {
     }
 
     /// Turns the locks on a removed record into locks on the widened gap, and ends the waits for the record.
-    pub fn merge_gap(
+    pub(crate) fn merge_gap(
         &mut self,
         index: IndexId,
         (removed, next): (&Target, &Target),
@@ -192,14 +192,14 @@ impl LockTable {
         self.reconsider_waiters(claim.owner, |entry| entry.is_on(claim.index, target));
     }
 
-    pub fn cancel_wait(&mut self, id: TransactionId) {
+    pub(crate) fn cancel_wait(&mut self, id: TransactionId) {
         let is_own = |entry: &Entry| entry.claim.owner == id && entry.blocker.is_some();
         let Some(position) = self.entries.iter().position(is_own) else { return };
         let Entry { claim, targets, .. } = self.entries.remove(position);
         self.reconsider_waiters(id, |it| it.claim.index == claim.index && it.targets == targets);
     }
 
-    pub fn release_all(&mut self, id: TransactionId) {
+    pub(crate) fn release_all(&mut self, id: TransactionId) {
         self.entries.retain(|entry| entry.claim.owner != id);
         self.reconsider_waiters(id, |_| true);
     }

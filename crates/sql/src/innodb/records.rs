@@ -38,12 +38,12 @@ impl Records {
     }
 
     /// True if two records agree in the first `parts` of their keys.
-    pub fn has_ties(&self, parts: usize) -> bool {
+    pub(crate) fn has_ties(&self, parts: usize) -> bool {
         self.keys().zip(self.keys().skip(1)).any(|(key, next)| key[..parts] == next[..parts])
     }
 
     /// The first record after an edge.
-    pub fn first_after(&self, edge: &Edge) -> Target {
+    pub(crate) fn first_after(&self, edge: &Edge) -> Target {
         let from: (_, std::ops::Bound<&[KeyPart]>) = (Included(&edge.prefix[..]), Unbounded);
         let mut keys = self.0.range::<[KeyPart], _>(from).map(|(key, _)| key);
         keys.find(|key| edge.precedes(key)).cloned().map_or(Target::Supremum, Target::Record)

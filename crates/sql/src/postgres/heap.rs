@@ -50,7 +50,7 @@ impl Tuple {
         }
     }
 
-    pub fn is_visible(&self, snapshot: Transactions) -> bool {
+    pub(crate) fn is_visible(&self, snapshot: Transactions) -> bool {
         let is_seen = |id: TransactionId| snapshot.contains(id);
         self.xmin.is_some_and(is_seen) && !self.xmax.is_some_and(is_seen)
     }
@@ -91,13 +91,13 @@ impl Heap {
         (0..self.tuples.len()).filter(|it| !successors.contains(it)).map(row).collect()
     }
 
-    pub fn add_entry(&mut self, table: &Table, index: usize, position: usize) {
+    pub(crate) fn add_entry(&mut self, table: &Table, index: usize, position: usize) {
         let key = table.key(index, &self.tuples[position].row);
         Arc::make_mut(&mut self.entries[index]).insert((key, position));
     }
 
     /// The heap with only its current tuples.
-    pub fn vacuumed(&self, table: &Table) -> Heap {
+    pub(crate) fn vacuumed(&self, table: &Table) -> Heap {
         let mut heap = Heap::new(table);
         for tuple in self.tuples.iter().filter(|tuple| tuple.is_visible(Transactions::ALL)) {
             let position = heap.tuples.len();
@@ -107,7 +107,7 @@ impl Heap {
         heap
     }
 
-    pub fn is_touched_by(&self, id: TransactionId) -> bool {
+    pub(crate) fn is_touched_by(&self, id: TransactionId) -> bool {
         self.tuples.iter().any(|tuple| {
             [tuple.xmin, tuple.xmax].contains(&Some(id))
                 || tuple.lockers.iter().any(|it| it.0 == id)

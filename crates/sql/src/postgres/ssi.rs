@@ -182,7 +182,7 @@ impl Ssi {
         Ok(())
     }
 
-    pub fn roll_back(&mut self, id: TransactionId) {
+    pub(crate) fn roll_back(&mut self, id: TransactionId) {
         self.members.remove(&id);
         self.dependencies.retain(|&(reader, writer)| reader != id && writer != id);
         self.forget_if_idle();

@@ -65,7 +65,7 @@ pub(super) fn find_column(
 
 impl Typed {
     /// PostgreSQL drops the padding of a `CHAR` when it becomes another kind of text.
-    pub fn unpadded(self) -> Typed {
+    pub(crate) fn unpadded(self) -> Typed {
         let Type::Text { is_fixed: true, collation, .. } = self.kind else { return self };
         let (trim, at) =
             (Operator::Convert(Type::Text { length: None, is_fixed: true, collation }), self.at);
@@ -81,7 +81,7 @@ impl Typed {
         Typed { expression: Expression::Apply(operator, operands), kind, at }
     }
 
-    pub fn literal_text(&self) -> Option<&str> {
+    pub(crate) fn literal_text(&self) -> Option<&str> {
         if let Expression::Constant(Value::Text(text)) = &self.expression {
             Some(text)
         } else {
@@ -134,7 +134,11 @@ impl<'a> Binder<'a> {
             .expression)
     }
 
-    pub fn constant_for(&mut self, column: &Column, expression: &Expr) -> Result<Value, Refusal> {
+    pub(crate) fn constant_for(
+        &mut self,
+        column: &Column,
+        expression: &Expr,
+    ) -> Result<Value, Refusal> {
         let value = self.value_for(column, expression)?.evaluate(Scope::new(self.database));
         value.and_then(|value| column.kind.convert(value, self.database)).map_err(|stop| {
             self.place(expression).refuse(match stop {
@@ -161,7 +165,7 @@ impl<'a> Binder<'a> {
         }
     }
 
-    pub fn unmodelled(&self, expression: &Expr) -> Refusal {
+    pub(crate) fn unmodelled(&self, expression: &Expr) -> Refusal {
         let text: String = expression.to_string().chars().take(60).collect();
         self.place(expression).refuse(phrase!("the expression {0} is not modelled", text))
     }
@@ -234,7 +238,7 @@ impl<'a> Binder<'a> {
         Ok(Some(if is_negated { self.test(Operator::Not, vec![typed]) } else { typed }))
     }
 
-    pub fn bind_all<'e>(
+    pub(crate) fn bind_all<'e>(
         &mut self,
         all: impl IntoIterator<Item = &'e Expr>,
     ) -> Result<Vec<Typed>, Refusal> {
@@ -282,7 +286,7 @@ impl<'a> Binder<'a> {
         }
     }
 
-    pub fn names_table(&self, name: &str) -> bool {
+    pub(crate) fn names_table(&self, name: &str) -> bool {
         let own = self.alias.as_deref().or(self.table.map(|table| table.name.as_str()));
         own.is_some_and(|own| is_same_name(own, name, self.database))
     }
@@ -349,7 +353,7 @@ impl<'a> Binder<'a> {
     }
 
     /// Converts an operand to the family of `wanted`, where the database does so without a cast.
-    pub fn coerce(&self, operand: Typed, wanted: Type) -> Result<Typed, Refusal> {
+    pub(crate) fn coerce(&self, operand: Typed, wanted: Type) -> Result<Typed, Refusal> {
         let at = operand.at;
         if operand.kind.is_comparable_with(wanted) {
             return Ok(operand);

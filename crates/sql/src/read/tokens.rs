@@ -94,13 +94,13 @@ impl Tokens {
         self.sees_at(0, words)
     }
 
-    pub fn sees_at(&self, offset: usize, words: &str) -> bool {
+    pub(crate) fn sees_at(&self, offset: usize, words: &str) -> bool {
         let mut words = words.split(' ').zip(offset..);
         words.all(|(word, offset)| is_word(&self.parser.peek_nth_token_ref(offset).token, word))
     }
 
     /// True if a name in parentheses is at this offset.
-    pub fn names_column_at(&self, offset: usize) -> bool {
+    pub(crate) fn names_column_at(&self, offset: usize) -> bool {
         self.sees_at(offset - 1, "(")
             && matches!(self.parser.peek_nth_token_ref(offset).token, Token::Word(_))
     }
@@ -113,12 +113,12 @@ impl Tokens {
         is_seen
     }
 
-    pub fn take_any(&mut self, alternatives: &[&str]) -> bool {
+    pub(crate) fn take_any(&mut self, alternatives: &[&str]) -> bool {
         alternatives.iter().any(|words| self.take(words))
     }
 
     /// Like `take`, but refuses the words for the other database.
-    pub fn take_for(&mut self, database: Database, words: &str) -> Result<bool, Refusal> {
+    pub(crate) fn take_for(&mut self, database: Database, words: &str) -> Result<bool, Refusal> {
         if self.sees(words) && database != self.database {
             let message =
                 phrase!("{0} is the syntax of {1}, not of {2}", words, database, self.database);
@@ -135,7 +135,7 @@ impl Tokens {
         }
     }
 
-    pub fn expect_end(&self) -> Result<(), Refusal> {
+    pub(crate) fn expect_end(&self) -> Result<(), Refusal> {
         if self.is_at_end() {
             Ok(())
         } else {
@@ -167,7 +167,7 @@ impl Tokens {
         Ok(items)
     }
 
-    pub fn parenthesized<T>(
+    pub(crate) fn parenthesized<T>(
         &mut self,
         item: impl FnMut(&mut Tokens) -> Result<T, Refusal>,
     ) -> Result<Vec<T>, Refusal> {
@@ -185,7 +185,7 @@ impl Tokens {
     }
 
     /// The last part of a name such as `public.orders`.
-    pub fn qualified_name(&mut self) -> Result<String, Refusal> {
+    pub(crate) fn qualified_name(&mut self) -> Result<String, Refusal> {
         let name = self.name()?;
         if self.take(".") { self.name() } else { Ok(name) }
     }
@@ -227,7 +227,7 @@ impl Tokens {
         self.parse(|parser| parser.parse_subexpr(precedence))
     }
 
-    pub fn data_type(&mut self) -> Result<DataType, Refusal> {
+    pub(crate) fn data_type(&mut self) -> Result<DataType, Refusal> {
         self.parse(Parser::parse_data_type)
     }
 

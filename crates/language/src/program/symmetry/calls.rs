@@ -35,7 +35,7 @@ impl Walk<'_> {
         }
     }
 
-    pub fn function_call(&mut self, function: u16, call: &Call, gives_verdict: bool) -> Id {
+    pub(crate) fn function_call(&mut self, function: u16, call: &Call, gives_verdict: bool) -> Id {
         let inputs =
             self.arguments(call, self.program.functions[usize::from(function)].inputs.len());
         self.inline(function, inputs, gives_verdict)
@@ -76,7 +76,7 @@ impl Walk<'_> {
         values
     }
 
-    pub fn plain_numbers(&mut self, all: &[Expression]) -> Vec<Id> {
+    pub(crate) fn plain_numbers(&mut self, all: &[Expression]) -> Vec<Id> {
         all.iter().map(|it| self.checked(Check::Arithmetic, it)).collect()
     }
 

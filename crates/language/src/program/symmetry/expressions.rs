@@ -166,7 +166,7 @@ impl Walk<'_> {
     }
 
     /// An access to a collection at the members that equal a value.
-    pub fn look_up(&mut self, of: Id, member: Id, mode: Mode) {
+    pub(crate) fn look_up(&mut self, of: Id, member: Id, mode: Mode) {
         self.read_whole(member);
         self.check(Check::Equality, member);
         self.types.put(of, Part::Member, member);
@@ -238,7 +238,7 @@ impl Walk<'_> {
         value
     }
 
-    pub fn ghost_variable(&mut self, field: &Field, mode: Mode) -> Id {
+    pub(crate) fn ghost_variable(&mut self, field: &Field, mode: Mode) -> Id {
         self.access(Location::Part(self.ghost, Part::Field(field.number)), mode, Vec::new());
         self.part_value(self.ghost, Part::Field(field.number))
     }
@@ -255,7 +255,7 @@ impl Walk<'_> {
         value
     }
 
-    pub fn note_item(&mut self, item: Id, of: Id, key: Id) {
+    pub(crate) fn note_item(&mut self, item: Id, of: Id, key: Id) {
         self.facts_mut(item).path = self.path(of, Some((Selector::Index, key)));
         self.facts_mut(item).identity = self.facts(of).is_everyone.then(|| self.identity(key));
     }
@@ -351,7 +351,7 @@ impl Walk<'_> {
         self.copy_facts(of, copy)
     }
 
-    pub fn copy_facts(&mut self, original: Id, copy: Id) -> Id {
+    pub(crate) fn copy_facts(&mut self, original: Id, copy: Id) -> Id {
         let (known, facts) = (self.facts(original), self.facts_mut(copy));
         (facts.field, facts.excludes_me, facts.pairs_of) =
             (known.field, known.excludes_me, known.pairs_of);
@@ -394,7 +394,7 @@ impl Walk<'_> {
     }
 
     /// What a loop goes through. `tests` are all the uses of its variables, if they are only tested.
-    pub fn loop_source(&mut self, target: &Target, of: &E, tests: Option<Vec<&E>>) -> Id {
+    pub(crate) fn loop_source(&mut self, target: &Target, of: &E, tests: Option<Vec<&E>>) -> Id {
         match of {
             E::Call(call) if tests.is_some_and(|it| idioms::is_symmetric_pair(target, of, &it)) => {
                 self.tuples(Builtin::Permutations, call)
@@ -475,7 +475,7 @@ impl Walk<'_> {
     }
 
     /// The dictionary of these pairs.
-    pub fn dictionary_of(&mut self, from: Id) -> Id {
+    pub(crate) fn dictionary_of(&mut self, from: Id) -> Id {
         let (to, pair) = (self.object(DICT), self.types.part(from, Part::Member));
         let key = self.types.part(pair, Part::Position(0));
         self.check(Check::Equality, key);

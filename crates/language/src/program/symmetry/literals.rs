@@ -9,7 +9,7 @@ use crate::tree::{Expression, Function};
 use crate::value::{FROZENSET, Graph, Heap, Object, Value};
 
 impl Walk<'_> {
-    pub fn initial_values(&mut self) {
+    pub(crate) fn initial_values(&mut self) {
         let program = self.program;
         let fields = self.fields_of(0).into_iter().skip(1).map(|it| (self.records[0], it));
         let ghosts =

@@ -144,7 +144,7 @@ impl Walk<'_> {
     }
 
     /// Visits a loop that assigns these variables.
-    pub fn in_loop(
+    pub(crate) fn in_loop(
         &mut self,
         head: Option<(&Target, Id)>,
         assigned: &[u16],
@@ -219,7 +219,7 @@ impl Walk<'_> {
     }
 
     /// Marks the lists and dictionaries that grow in the order of such a loop.
-    pub fn shuffle_what_loops_fill(&mut self) {
+    pub(crate) fn shuffle_what_loops_fill(&mut self) {
         let mut filled = Vec::new();
         for it in self.unordered_loops() {
             for access in self.shared(it) {
@@ -244,13 +244,13 @@ impl Walk<'_> {
         filled.into_iter().for_each(|it| self.types.mark(it, SHUFFLED));
     }
 
-    pub fn can_compare_accesses(&self) -> bool {
+    pub(crate) fn can_compare_accesses(&self) -> bool {
         let writes = |it| self.shared(it).filter(|access| access.mode != Mode::Read).count();
         let pairs = self.unordered_loops().map(|it| writes(it).saturating_mul(it.accesses.len()));
         pairs.fold(0, usize::saturating_add) <= PAIRS_MAX
     }
 
-    pub fn loop_problems(&self) -> impl Iterator<Item = (Spot, &'static str)> {
+    pub(crate) fn loop_problems(&self) -> impl Iterator<Item = (Spot, &'static str)> {
         self.unordered_loops().filter_map(|it| {
             let accesses: Vec<&Access> = self.shared(it).collect();
             let conflicts = |write: &&&Access| match write.location {

@@ -99,7 +99,7 @@ impl Walk<'_> {
     }
 
     /// Removes the item at an index, or else the member that comes first or last.
-    pub fn take_out(&mut self, of: Id, index: Option<&Expression>) -> Id {
+    pub(crate) fn take_out(&mut self, of: Id, index: Option<&Expression>) -> Id {
         let Some(index) = index else {
             self.check(Check::InOrder, of);
             self.rearrange(of, Mode::Write, None);
@@ -112,7 +112,7 @@ impl Walk<'_> {
     }
 
     /// Records a change that moves the members of a list.
-    pub fn rearrange(&mut self, of: Id, mode: Mode, member: Option<Id>) {
+    pub(crate) fn rearrange(&mut self, of: Id, mode: Mode, member: Option<Id>) {
         self.types.mark(of, IRREGULAR);
         let members = self.types.part(of, Part::Member);
         self.types.unify(members, member.unwrap_or(members));

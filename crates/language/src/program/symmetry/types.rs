@@ -98,7 +98,7 @@ impl Types {
         &self.classes[self.class(id)].parts
     }
 
-    pub fn known_part(&self, id: Id, part: &Part) -> Option<Id> {
+    pub(crate) fn known_part(&self, id: Id, part: &Part) -> Option<Id> {
         self.parts(id).iter().find(|(known, _)| known == part).map(|(_, id)| *id)
     }
 
@@ -117,7 +117,7 @@ impl Types {
         self.unify(part, value);
     }
 
-    pub fn unify_parts(&mut self, one: (Id, Part), other: (Id, Part)) {
+    pub(crate) fn unify_parts(&mut self, one: (Id, Part), other: (Id, Part)) {
         let part = self.part(other.0, other.1);
         self.put(one.0, one.1, part);
     }
@@ -189,17 +189,17 @@ impl Types {
         self.find(id, &|_| true, &|it| self.has(it, NODE | SHUFFLED)).is_some()
     }
 
-    pub fn has_varying_members(&self, id: Id) -> bool {
+    pub(crate) fn has_varying_members(&self, id: Id) -> bool {
         self.known_part(id, &Part::Member).is_some_and(|member| self.varies(member))
     }
 
     /// True if its indices are nodes.
-    pub fn is_by_node(&self, id: Id) -> bool {
+    pub(crate) fn is_by_node(&self, id: Id) -> bool {
         self.known_part(id, &Part::Index).is_some_and(|index| self.has(index, NODE))
     }
 
     /// True if a renaming can change the order of a loop over a value.
-    pub fn is_unordered(&self, id: Id) -> bool {
+    pub(crate) fn is_unordered(&self, id: Id) -> bool {
         self.has(id, SHUFFLED)
             || self.is_by_node(id)
             || (self.has(id, SET | DICT) && self.has_varying_members(id))

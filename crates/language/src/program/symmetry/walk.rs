@@ -274,7 +274,7 @@ impl<'a> Walk<'a> {
         self.facts.get(&value).cloned().unwrap_or_default()
     }
 
-    pub fn facts_mut(&mut self, value: Id) -> &mut Facts {
+    pub(crate) fn facts_mut(&mut self, value: Id) -> &mut Facts {
         self.facts.entry(value).or_default()
     }
 
@@ -293,7 +293,7 @@ impl<'a> Walk<'a> {
         result
     }
 
-    pub fn part_value(&mut self, of: Id, part: Part) -> Id {
+    pub(crate) fn part_value(&mut self, of: Id, part: Part) -> Id {
         let part = self.types.part(of, part);
         self.alias(part)
     }
@@ -342,7 +342,7 @@ impl<'a> Walk<'a> {
     }
 
     /// Gives each merge that is used the type of its sources, which are then used too.
-    pub fn resolve_merges(&mut self) {
+    pub(crate) fn resolve_merges(&mut self) {
         let used = self.merges.iter().filter(|(_, it)| it.usage > Usage::None);
         let mut waiting: Vec<Id> = used.map(|(value, _)| *value).collect();
         while let Some(value) = waiting.pop() {
