@@ -37,9 +37,13 @@ pace: Pace,
  */
 openAt: number,
 /**
- * The conditions of the network.
+ * The conditions of the network, as the scenario writes them.
  */
 network: string,
+/**
+ * The same in words.
+ */
+networkText: string,
 /**
  * The workload of clients that ask by themselves, as the scenario writes it.
  */

@@ -146,7 +146,7 @@ test("what is wrong is said in Chinese, too", async () => {
   assert.match(await page.locator("#error").textContent(), /链接刚开头就被截断/);
   await openText(page, "protocol raft\nnodes 5\n");
   const refused = await page.evaluate(() =>
-    probe.openText("protocol raft\nnodes many\n").catch(({ message }) => probe.translate(message)),
+    probe.openText("protocol raft\nnodes many\n").catch(({ phrase }) => probe.translate(phrase)),
   );
   assert.match(refused, /^应为节点数（\d+ 到 \d+ 的整数），却是“many”$/);
   await page.close();

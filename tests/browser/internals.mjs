@@ -29,7 +29,7 @@ export function installProbe() {
       seek: (index, branch = 0) => app().playback.seek(branch, index),
       setSpeed: (speed) => app().playback.setSpeed(speed),
       /** The core's message in the page's language. */
-      translate: (message) => app().say(message),
+      translate: (phrase) => app().translated(phrase),
       /** Calls a listener after each new frame of the core; returns the function that stops it. */
       onFrame: (listener) => app().on("refresh", listener),
       /** Calls a listener whenever panels are told to update. */

@@ -6,13 +6,13 @@ import { animate, files, newApp } from "./app.mjs";
 
 const { fetchPart } = await import("../../www/core/engine.js");
 const { fetchWords } = await import("../../www/i18n/i18n.js");
-const { phraseText } = await import("../../www/core/phrase.js");
+const { withNames } = await import("../../www/core/node-names.js");
 const { sentenceCaption } = await import("../../www/run/step-caption.js");
 
 const LANDING = "raft/who-leads";
 const MANUAL = "protocol raft\nnodes 3\npace manual\nwithout pre-vote\n\ntimeout n1 election\n";
 const crash = (node) => ({ type: "crash", node });
-const sentenceAt = ({ playground }, index) => phraseText(playground, playground.sentence(index).text);
+const sentenceAt = ({ playground }, index) => withNames(playground, playground.sentence(index).text);
 
 async function opened(source, at) {
   const parts = newApp();

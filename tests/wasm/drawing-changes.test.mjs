@@ -1,7 +1,6 @@
 // The highlight of the cell that a step has changed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { inEnglish } from "../../www/core/phrase.js";
 import { openPlayground } from "../../xtask/picture.mjs";
 import { draw, faults, ids, LAPTOP, PHONE, textsOf } from "./drawn.mjs";
 import { randomBelow } from "./subjects.mjs";
@@ -9,9 +8,7 @@ import { randomBelow } from "./subjects.mjs";
 /** A step with and without its highlight, and the groups that differ. */
 function compare(playground, index, size) {
   playground.seek(0, index);
-  const changes = playground
-    .sentence(index)
-    .changes.map((change) => ({ id: change.id, old: inEnglish(change.old), new: inEnglish(change.new) }));
+  const changes = playground.sentence(index).changes;
   const [plain, marked] = [draw(playground, size), draw(playground, size, { changes })];
   const groups = marked.scene.groups.filter(
     (group, at) => JSON.stringify(group) !== JSON.stringify(plain.scene.groups[at]),

@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { whyAnswer } from "../../pkg/node.js";
+import { Playground, whyAnswer } from "../../pkg/node.js";
 import { fieldsOf } from "../../www/core/fields.js";
+import { inEnglish, inPhrases } from "../../www/core/phrase.js";
 import { groupBounds } from "../../www/drawing/backends/hit-test.js";
 import { estimatedText } from "../../www/drawing/font-metrics.js";
 import { centreOf, distanceToPath } from "../../www/drawing/geometry.js";
@@ -64,7 +65,7 @@ def always_mutex(everyone):
     return len([node for node in everyone if node.state == "holding"]) <= 1
 `;
 
-const ask = (fields, text = "") => whyAnswer(fieldsOf(fields), text);
+const ask = (fields, text = "") => inPhrases(Playground, () => whyAnswer(fieldsOf(fields), text));
 
 /** Analyses a run far enough for a curve, and returns the reports of its runs. */
 function analyse(playground, futures) {
@@ -73,10 +74,14 @@ function analyse(playground, futures) {
   return report.runs;
 }
 
-function layOut(run, width, say = (text) => text, changes = {}, hasChart = true) {
+function layOut(run, width, translate = inEnglish, changes = {}, hasChart = true) {
   const request = { request: "diagram", run, width: axisLength(width), chart: hasChart };
-  const [, english] = ask(request);
-  const [diagram] = ask({ ...request, english, translated: english.map(say) });
+  const [, phrases] = ask(request);
+  const [diagram] = ask({
+    ...request,
+    english: phrases.map(inEnglish),
+    translated: phrases.map((it) => translate(it)),
+  });
   return whyLayout({ ...diagram, ...changes }, { width, height: 510, hasChart }, estimatedText);
 }
 
@@ -89,8 +94,8 @@ test("texts stay inside and apart, and the largest jump and the violation are na
     const translator = (await inChinese(playground)).translator.with(table);
     for (const [run, { jumps }] of analyse(playground, futures).entries())
       for (let width = 320; width <= 1920; width += 100)
-        for (const say of [undefined, (text) => translator.say(text)]) {
-          const { scene } = layOut(run, width, say);
+        for (const translate of [undefined, (phrase) => translator.translated(phrase)]) {
+          const { scene } = layOut(run, width, translate);
           const largest = jumps.toSorted((a, b) => a.after - a.before - (b.after - b.before)).slice(-1);
           const required = ["violation label", "grid 100 label", ...largest.map(({ step }) => `jump ${step} share`)];
           const missing = required.filter((key) => !groupOf(scene, key));

@@ -1,7 +1,6 @@
 // Lays out a step of a run as the page does, and finds the faults of a scene.
 import { readdirSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { wordingOf } from "../../pkg/consensus_playground.js";
 import { frameOf } from "../../www/core/frame.js";
 import { groupBounds } from "../../www/drawing/backends/hit-test.js";
 import { estimatedText } from "../../www/drawing/font-metrics.js";
@@ -119,7 +118,7 @@ export function faults(drawn, { mayTruncate = false } = {}) {
 export async function inChinese(playground) {
   await fetchWords("zh");
   const read = (path) => readFile(new URL(`../../${path}`, import.meta.url), "utf8");
-  const translator = (await translatorOf(read, wordingOf, playground.sheet().id)).forRun(playground);
+  const translator = (await translatorOf(read, playground.sheet().id)).forRun(playground);
   const own = { translator, language: "zh" };
   return new Proxy(playground, {
     get: (target, name) => own[name] ?? (target[name] && ((...values) => translator.call(name, values))),

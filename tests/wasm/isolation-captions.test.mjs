@@ -1,7 +1,7 @@
 // The captions of `sql-isolation` on schedules that no recorded run has.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { phraseText } from "../../www/core/phrase.js";
+import { withNames } from "../../www/core/node-names.js";
 import { openText } from "../../xtask/picture.mjs";
 import { PROTOCOL, openScripts, step, transcriptOf } from "./sql.mjs";
 
@@ -12,7 +12,7 @@ const put = (id, value = 5) => `UPDATE t SET value = ${value} WHERE id = ${id}`;
 
 function captionAfter(playground, turns) {
   for (const transaction of turns) step(playground, transaction - 1);
-  return phraseText(playground, playground.sentence(playground.cursor().index).text);
+  return withNames(playground, playground.sentence(playground.cursor().index).text);
 }
 
 test("a caption names a gap lock only if that lock blocks the statement", () => {

@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { frameOf } from "../../www/core/frame.js";
 import { withNames } from "../../www/core/node-names.js";
-import { phraseText } from "../../www/core/phrase.js";
 import { nameForms } from "../../www/drawing/node-name.js";
 import { openPlayground, openText } from "../../xtask/picture.mjs";
 import { LAPTOP, PHONE, draw, faults, inChinese } from "./drawn.mjs";
@@ -56,7 +55,7 @@ test("a client's key is never taken for a node", () => {
   assert.match(namesOf(playground), /^Coordinator,n2/);
   playground.forward();
   assert.match(namesOf(playground), /^n1,n2/);
-  assert.match(phraseText(playground, playground.sentence(1).text), /put n1 5/);
+  assert.match(withNames(playground, playground.sentence(1).text), /put n1 5/);
 });
 
 test("a subject's names are translated, and a user's are not", async () => {
@@ -82,7 +81,7 @@ test("no figure or sentence of a free play has the id of a named node, but its a
     for (let step = 1; step < 25 && playground.forward(); step++) {
       const texts = [
         ...draw(playground, step % 2 ? LAPTOP : PHONE).texts,
-        phraseText(playground, playground.sentence(step).text),
+        withNames(playground, playground.sentence(step).text),
       ];
       assert.doesNotMatch(texts.join("\n"), new RegExp(`\\b(${ids.join("|")})\\b`), id);
     }

@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { existsSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { Playground } from "../../pkg/node.js";
-import { inEnglish } from "../../www/core/phrase.js";
 import { IS_ALL } from "./tier.mjs";
 
 const SUBJECTS = ["subjects", "subjects/archive"].flatMap((home) =>
@@ -51,7 +50,7 @@ test("a count of one has the singular in the smallest clusters", () => {
   for (const subject of SUBJECTS) {
     for (const playground of SIZES.flatMap((nodes) => exercised(subject, nodes) ?? [])) {
       for (let step = 1; step <= STEPS && playground.forward(); step++) {
-        const shown = `${inEnglish(playground.sentence(step).text)} ${JSON.stringify(playground.picture())}`;
+        const shown = `${playground.sentence(step).text} ${JSON.stringify(playground.picture())}`;
         const found = shown.match(ONE_WITH_PLURAL);
         if (found) wrong.add(`${subject}: ${found[0]}`);
         played.add(subject);
@@ -65,7 +64,7 @@ test("a count of one has the singular in the smallest clusters", () => {
 
 test("a verb agrees with a time of one millisecond", () => {
   const playground = Playground.fromText("protocol raft\nrun 1\nrun 2\n");
-  const texts = [1, 2].map((step) => inEnglish(playground.sentence(step).text));
+  const texts = [1, 2].map((step) => playground.sentence(step).text);
   assert.deepEqual(texts, ["1 ms passes.", "2 ms pass."]);
   playground.free();
 });

@@ -1,14 +1,25 @@
 // Checks a step's sentence against the views of the run before and after the step. It shares no code with the generator:
 // each template is a claim, which is verified from the messages in flight, the inspector's fields and the picture.
+import { readFileSync } from "node:fs";
+import { inEnglish, inPhrases } from "../../www/core/phrase.js";
 import { CLIENT_BASE } from "../../www/core/types.js";
 import { flightsAt } from "../../www/drawing/flights.js";
 import { clauseFaults, factsOf } from "./written-oracle.mjs";
 
-export const english = (phrase) =>
-  typeof phrase === "string" ? phrase : phrase.template.replace(/\{(\d)\}/g, (_, at) => english(phrase.values[at]));
+export const english = inEnglish;
 
-/** A phrase and all phrases within it. */
-export const partsOf = (phrase) => [phrase, ...(phrase.values ?? []).flatMap(partsOf)];
+/** The sentence of a step, with the parts of its phrases. */
+export const sentenceAt = (playground, index) => inPhrases(playground.constructor, () => playground.sentence(index));
+
+const wordsOf = (table) => JSON.parse(readFileSync(new URL(`../../words/zh/${table}.json`, import.meta.url))).words;
+const CORE_WORDS = { ...wordsOf("common"), ...wordsOf("sentence") };
+const isQuoted = ({ template }, at) => template?.includes(`“{${at}}”`);
+
+/** A phrase and all phrases within it. A quoted label makes no claim of its own. */
+export const partsOf = (phrase) => [
+  phrase,
+  ...(phrase.values ?? []).flatMap((value, at) => (isQuoted(phrase, at) ? [english(value)] : partsOf(value))),
+];
 
 /** The views of the present step. */
 export function observe(playground) {
@@ -216,9 +227,9 @@ function* changeFaults({ changes }, before, after) {
 }
 
 /** True unless the phrase makes a claim that the step refutes. */
-export function holds({ template, plural = template, values }, before, after) {
+export function holds({ template, values = [] }, before, after) {
   try {
-    return CLAIMS[plural]?.(stepOf(before, after), ...values.map(english)) ?? true;
+    return CLAIMS[template]?.(stepOf(before, after), ...values.map(english)) ?? true;
   } catch (error) {
     // The claim is about a message, a node or a field that the step does not have.
     if (error instanceof TypeError) return false;
@@ -226,10 +237,12 @@ export function holds({ template, plural = template, values }, before, after) {
   }
 }
 
-/** The clauses of a phrase that come from source code. They are plain texts of several words, outside quotation marks. */
+/** The clauses of a phrase that come from source code. They have several words, and stand outside quotation marks. */
 export function ownClauses(phrase) {
-  if (typeof phrase === "string") return /^(n\d+ )?[a-z]+ [^ ]/.test(phrase) ? [phrase] : [];
-  return phrase.values.flatMap((value, at) => (phrase.template.includes(`“{${at}}”`) ? [] : ownClauses(value)));
+  const { template, values = [] } = phrase;
+  if (template && (template in CORE_WORDS || !/[a-z]/.test(template)))
+    return values.flatMap((value, at) => (isQuoted(phrase, at) ? [] : ownClauses(value)));
+  return /^(n\d+ )?[a-z]+ [^ ]/.test(english(phrase)) ? [english(phrase)] : [];
 }
 
 /** The checks that such a clause of a subject fails. */

@@ -2,11 +2,20 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { wordingOf } from "../../pkg/consensus_playground.js";
 import { flightsAt } from "../../www/drawing/flights.js";
 import { Translator, tableOf } from "../../www/i18n/messages.js";
 import { openText } from "../../xtask/picture.mjs";
-import { CLAIMS, english, faultsOf, holds, observe, ownClauses, ownFaults, partsOf } from "./sentence-oracle.mjs";
+import {
+  CLAIMS,
+  english,
+  faultsOf,
+  holds,
+  observe,
+  ownClauses,
+  ownFaults,
+  partsOf,
+  sentenceAt,
+} from "./sentence-oracle.mjs";
 import { playOf, randomBelow, subjects } from "./subjects.mjs";
 import { IS_ALL } from "./tier.mjs";
 import { claimOf } from "./written-oracle.mjs";
@@ -57,23 +66,23 @@ function* randomSteps(playground, below) {
       playground.act(action);
     }
     const after = observe(playground);
-    yield { sentence: playground.sentence(playground.cursor().index), before, after };
+    yield { sentence: sentenceAt(playground, playground.cursor().index), before, after };
     before = after;
   }
 }
 
 /** The templates and clauses of a phrase that have no translation. Single words may be a client's. */
 function untranslated(phrase, translator) {
-  if (typeof phrase === "string" && phrase.startsWith("“")) return [];
-  const [template = phrase, ...values] = phrase.template ? [phrase.template, ...phrase.values] : wordingOf(phrase);
+  if (!phrase.template && english(phrase).startsWith("“")) return [];
+  const { template = english(phrase), values = [] } = phrase;
   const words = template.match(/[a-z]{2,}(?: [a-z]{2,})+|(?<=\} )[a-z]{3,}|[a-z]{3,}(?= \{)/g) ?? [];
-  if (words.some((word) => translator.phrase(phrase).includes(word))) return [template];
+  if (words.some((word) => translator.translated(phrase, () => false).includes(word))) return [template];
   // Quoted labels and cells belong to the figure, whose translation words.test.mjs checks.
   return values.flatMap((value, at) => (template.includes(`“{${at}}”`) ? [] : untranslated(value, translator)));
 }
 
 /** True if the oracle rejects a claim once one of its values is wrong. */
-function isRefutable({ template, values }, before, after) {
+function isRefutable({ template, values = [] }, before, after) {
   const wrong = (text) => text.replace(/\d+|(?<=“)|^(?=[a-z]+$)/, (number) => `${Number(number) + 91}`);
   return values.some(
     (value, at) => !holds({ template, values: values.with(at, wrong(english(value))) }, before, after),
@@ -113,9 +122,9 @@ function faultsOfRun(subject, seed, translator) {
   }
   assert.ok(sentences.length > STEPS / 2, `only ${sentences.length} steps`);
   const sought = sentences[below(sentences.length)];
-  assert.deepEqual(playground.sentence(sought.index).text, sought.text);
+  assert.deepEqual(sentenceAt(playground, sought.index).text, sought.text);
   playground.seek(0, sought.index);
-  assert.deepEqual(playground.sentence(sought.index), sought);
+  assert.deepEqual(sentenceAt(playground, sought.index), sought);
   const significant = sentences.findLast(({ index, isSignificant }) => isSignificant && index <= sought.index);
   if (significant?.index > sought.index - 5)
     assert.equal(playground.lastSignificant(0, sought.index), significant.index);
@@ -130,7 +139,7 @@ function faultsOfRun(subject, seed, translator) {
 for (const [index, subject] of [...subjects, ...parts].entries()) {
   test(`the sentences of ${subject.id} are true`, async () => {
     const tables = [subject.protocol, "common", "sentence"].map((name) => tableOf(name, async (path) => read(path)));
-    const translator = new Translator(wordingOf, ...(await Promise.all(tables)));
+    const translator = new Translator(...(await Promise.all(tables)));
     const run = (_, at) => faultsOfRun(subject, 1000 * SEED + 10 * index + at, translator);
     const faults = [...new Map(Array.from({ length: RUNS }, run).flat())].map((fault) => fault.join(" · "));
     assert.ok(faults.length === 0, `\n${faults.join("\n")}`);
@@ -147,7 +156,7 @@ function lastStep(text) {
   const playground = openText(text);
   const { length } = playground.cursor();
   const [before, after] = [length - 1, length].map((index) => (playground.seek(0, index), observe(playground)));
-  return { playground, sentence: playground.sentence(length), before, after };
+  return { playground, sentence: sentenceAt(playground, length), before, after };
 }
 
 test("a refused vote gives its reason, and the oracle rejects any other", () => {

@@ -1,5 +1,4 @@
 // The situation of a run, in English.
-import { inEnglish } from "../../www/core/phrase.js";
 
 /** PBFT doubles its timeout with each view, and can need 16 s to settle. */
 const WAIT_MS_MAX = 20_000;
@@ -10,6 +9,6 @@ export function situationOf(playground, settles = false) {
   for (;;) {
     const { sentences, failure, isSettled, isPending } = playground.situation(false);
     if (isPending || (settles && !isSettled && playground.cursor().nowMs < endMs && playground.forward())) continue;
-    return { text: sentences.map(inEnglish).join(" "), failure: failure && inEnglish(failure) };
+    return { text: sentences.join(" "), failure };
   }
 }

@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { Judging, Playground, addModule, wordingOf } from "../../pkg/node.js";
+import { Judging, Playground, addModule } from "../../pkg/node.js";
+import { inPhrases } from "../../www/core/phrase.js";
 import { Translator, tableOf } from "../../www/i18n/messages.js";
 import { LARGE, sample } from "./tier.mjs";
 
@@ -16,7 +17,7 @@ const TRAP = { names: {}, words: { kiwi: WRONG, plum: WRONG } };
 
 async function translatorFor(protocol) {
   const tables = [protocol, "common", "sentence"].map((name) => tableOf(name, async (path) => read(path)));
-  return new Translator(wordingOf, TRAP, ...(await Promise.all(tables)));
+  return new Translator(TRAP, ...(await Promise.all(tables)));
 }
 
 /** Plays on, and returns all that a Chinese page shows. */
@@ -28,7 +29,7 @@ async function shown(playground) {
   for (let step = 0; step < STEPS && playground.forward(); step++) {
     for (const method of ["picture", "nodes", "clients", "last", "checks", "nextClause"]) ask(method);
     ask("label", playground.messages().at(-MESSAGE_STRIDE) ?? 0, true);
-    all.push(translator.phrase(playground.sentence(playground.cursor().index).text));
+    all.push(translator.call("sentence", [playground.cursor().index]).text);
   }
   ask("inspect", 0, true);
   ask("spaceTime", STEPS, -1, 0);
@@ -93,7 +94,7 @@ test("a name that an edit adds to an example stays, and the example's own names 
   const added = 'kiwi = "plum", leader = "yes", heard_from = "no leader", ';
   const source = read("subjects/lease/model.py").replace("memory(", `memory(${added}`);
   const translator = await translatorFor("written");
-  for (const term of ["heard from", "no leader"]) assert.notEqual(translator.say(term), term);
+  for (const term of ["heard from", "no leader"]) assert.notEqual(translator.translated(term), term);
   const text = await shown(Playground.fromText(`protocol written\nprogram\n${source}`));
   assert.match(text, /"name":"leader","value":"yes"/);
   assert.match(text, /"name":"heard_from","value":"no leader"/);
@@ -102,7 +103,7 @@ test("a name that an edit adds to an example stays, and the example's own names 
 
 test("a sentence that an edit adds to an example stays, although another example has it", async () => {
   const sentence = "each node counts only once";
-  assert.notEqual((await translatorFor("written")).say(sentence), sentence);
+  assert.notEqual((await translatorFor("written")).translated(sentence), sentence);
   const source = read("subjects/lease/model.py").replace("memory(", `memory(kiwi = "${sentence}", `);
   const text = await shown(Playground.fromText(`protocol written\nprogram\n${source}`));
   assert.match(text, new RegExp(`"name":"kiwi","value":"${sentence}"`));
@@ -111,7 +112,7 @@ test("a sentence that an edit adds to an example stays, although another example
 /** Fails if a name or string of an example's source loses its translation. */
 function assertTranslated(translator, playground, name) {
   const own = translator.forRun(playground);
-  const kept = playground.sourceWords(0).filter((word) => own.say(word) !== translator.say(word));
+  const kept = playground.sourceWords(0).filter((word) => own.translated(word) !== translator.translated(word));
   assert.deepEqual(kept, [], `${name}: ${kept}`);
   assert.deepEqual(own.call("sheet", []).names, translator.names, name);
 }
@@ -133,7 +134,7 @@ test("no text of an example in a released link is taken for a user's", LARGE, as
     const [name, link] = line.split("\t");
     const playground = Playground.fromLink(link);
     const [source, docstring] = [playground.program(), playground.sheet().source];
-    if (!sources.has(source) && translator.say(docstring) !== docstring) {
+    if (!sources.has(source) && translator.translated(docstring) !== docstring) {
       assertTranslated(translator, playground, name);
       sources.add(source);
     }
@@ -153,7 +154,7 @@ test("the words of a user's module stay, and those of the shipped modules are tr
     playground.free();
     return now;
   };
-  for (const word of ["voter", "votes"]) assert.notEqual(translator.say(word), word);
+  for (const word of ["voter", "votes"]) assert.notEqual(translator.translated(word), word);
   const { role, volatile, durable } = inspect("election");
   assert.deepEqual([role, volatile[0].name, durable[0].name], ["voter", "votes", "记录数"]);
   assert.equal(inspect("raft-rs").role, "跟随者");
@@ -178,14 +179,14 @@ test("an error quotes its input, and a verdict its history", async () => {
   const translator = await translatorFor("raft");
   assert.throws(
     () => Playground.fromText("protocol raft\nwithout leader\n"),
-    ({ message }) => /没有.*“leader”/.test(translator.say(message)),
+    ({ phrase }) => /没有.*“leader”/.test(translator.translated(phrase)),
   );
   const history = `{:process 0 :type :invoke :f :enqueue :value "leader"}
     {:process 0 :type :ok :f :enqueue :value "leader"}
     {:process 1 :type :invoke :f :dequeue :value nil}
     {:process 1 :type :ok :f :dequeue :value "term"}`;
   const judging = Judging.fromText(history, undefined, undefined, "", 2e5, 2 ** 24);
-  const why = translator.say(judging.advance(1e5).verdict.why, () => true);
+  const why = translator.translated(inPhrases(Playground, () => judging.advance(1e5)).verdict.why, () => true);
   judging.free();
   assert.match(why, /\p{Script=Han} term/u);
 });

@@ -3,9 +3,10 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
+import { inEnglish, inPhrases } from "../../www/core/phrase.js";
 import { Translator, filled, tableOf } from "../../www/i18n/messages.js";
 import zh from "../../www/locale/zh.history.js";
-import { Judging, Playground, wordingOf } from "../../pkg/node.js";
+import { Judging, Playground } from "../../pkg/node.js";
 import { keepPrevious } from "./keep-previous.mjs";
 import { IS_ALL, sample, scaled } from "./tier.mjs";
 
@@ -25,7 +26,7 @@ const table = (name) => JSON.parse(read(`words/zh/${name}.json`));
 const tables = new Map();
 for (const name of [...protocols, COMMON, "failures", "table", "why", "sentence", "readers"])
   tables.set(name, await tableOf(name, async (path) => String(read(path))));
-const translatorOf = (protocol) => new Translator(wordingOf, tables.get(protocol), tables.get(COMMON));
+const translatorOf = (protocol) => new Translator(tables.get(protocol), tables.get(COMMON));
 /** The sentences of the scenarios. @type {Set<string>} */
 const heard = new Set();
 const none = (wrong) => assert.ok(wrong.size === 0, `\n${[...wrong].sort().join("\n")}`);
@@ -60,19 +61,17 @@ function textsIn(playground, [method, ...values], unmarked = () => {}) {
     else if (value?.english !== undefined) found.push(value);
     else for (const name in value) walk(value[name], `${field.slice(field.indexOf(".") + 1)}.${name}`);
   };
-  Playground.answerInPhrases(true);
-  try {
-    walk(playground[method](...values), method);
-  } finally {
-    Playground.answerInPhrases(false);
-  }
+  walk(
+    inPhrases(Playground, () => playground[method](...values)),
+    method,
+  );
   return found;
 }
 
 /** The fields that hold ids, variants, notation or users' data, although a table may know the same words. */
 const NOT_FOR_PEOPLE = new RegExp(
   [
-    /\.(id|kind|state|tone|ending|choice|brief|template|plural|values)$/,
+    /\.(id|kind|state|tone|ending|choice|brief)$/,
     /^(commands|messages|operations)\.name$/,
     /^(callouts|last|messages|open|operations)\.text$/,
     /^(clients\.(request|answerLines)|data\.value|messages\.role|nodes\.status|operations\.parts|picture\.commands)$/,
@@ -93,12 +92,12 @@ function* verdicts(playground) {
   let judging;
   try {
     judging = Judging.fromText(playground.history(), undefined, undefined, "", 2e5, 16 * 2 ** 20);
-  } catch ({ message }) {
-    yield { verdict: { why: message } };
+  } catch ({ phrase }) {
+    yield { verdict: { why: phrase } };
     return;
   }
   for (;;) {
-    const standing = judging.advance(1e5);
+    const standing = inPhrases(Playground, () => judging.advance(1e5));
     yield standing;
     if (standing.judged === standing.of) return judging.free();
   }
@@ -224,8 +223,8 @@ test("every sentence of every scenario is said in Chinese, with nothing left of 
     const allowed = notation(playground, text);
     const seen = new Set();
     const unmarked = (words, field) => {
-      if (!NOT_FOR_PEOPLE.test(field) && !wrong.has(field) && translator.say(words) !== words)
-        wrong.set(field, `${field} holds “${words}”: mark the field as src/model/text.rs says`);
+      if (!NOT_FOR_PEOPLE.test(field) && !wrong.has(field) && translator.translated(words) !== words)
+        wrong.set(field, `${field} holds “${words}”: make the field a Phrase`);
     };
     const hear = (...call) => {
       for (const phrase of textsIn(playground, call, unmarked)) {
@@ -272,16 +271,16 @@ test("every verdict on every scenario's history is said in Chinese", () => {
     const translator = translatorOf(protocol);
     const allowed = new Set([...notation(playground, text), ...PAGE_REASONS]);
     for (const { verdict } of verdicts(playground)) {
-      if (!verdict?.why || PAGE_REASONS.has(verdict.why)) continue;
+      if (!verdict?.why || PAGE_REASONS.has(inEnglish(verdict.why))) continue;
       judged++;
-      heard.add(verdict.why);
+      heard.add(inEnglish(verdict.why));
       const rest = left(
-        translator.say(verdict.why, () => true),
+        translator.translated(verdict.why, () => true),
         allowed,
       );
       if (rest.length > 0)
         wrong.add(
-          `${protocol}/${name}: “${verdict.why}” leaves ${rest.join(" ")}: ${translator.say(verdict.why, () => true)}`,
+          `${protocol}/${name}: “${inEnglish(verdict.why)}” leaves ${rest.join(" ")}: ${translator.translated(verdict.why, () => true)}`,
         );
     }
     playground.free();
@@ -298,7 +297,7 @@ test("templates have the same holes on both sides, and nothing stands in a table
         .map((name) => String(read(`${folder}${name}`))),
     )
     .map((source) => source.replace(/\\\n\s*/g, "").replaceAll("\\u{b7}", "·"));
-  // Released links carry their own source code, which still says this.
+  // Stored links carry their own source code, which still says this.
   sources.push("No serial order of the committed transactions gives the values that they read.");
   const isHeard = (english) => {
     const pattern = english
@@ -338,17 +337,21 @@ test("templates have the same holes on both sides, and nothing stands in a table
   none(wrong);
 });
 
+const asPhrase = (value) => (typeof value === "string" ? { english: value } : value);
+/** A phrase as the core gives it. */
+const made = (template, ...values) => ({
+  english: template.replace(/\{(\d)\}/g, (_, hole) => inEnglish(values[hole])),
+  template,
+  values: values.map(asPhrase),
+});
+const listed = (separator, ...values) => ({
+  english: values.map(inEnglish).join(separator),
+  separator,
+  values: values.map(asPhrase),
+});
+
 test("what stands in a hole is said in turn, and what nobody knows stays as it is", () => {
-  const wordings = {
-    "“T1 blank” at 7": ["“{0}” at {1}", "T1 blank", "7"],
-    "“blank” at 7": ["“{0}” at {1}", "blank", "7"],
-    "T1 blank": ["{0} {1}", "T1", "blank"],
-    "term blank": ["{0} blank", "term"],
-    "deliver Vote (term 2 · granted yes)": ["deliver {0} ({1})", "Vote", "term 2 · granted yes"],
-    "term 2": ["{0} {1}", "term", "2"],
-    "granted yes": ["{0} {1}", "granted", "yes"],
-  };
-  const translator = new Translator((text) => wordings[text] ?? [], {
+  const translator = new Translator({
     names: {},
     words: {
       term: "任期",
@@ -360,14 +363,19 @@ test("what stands in a hole is said in turn, and what nobody knows stays as it i
       "deliver {0} ({1})": "送达 {0}（{1}）",
     },
   });
-  assert.equal(translator.say("“T1 blank” at 7"), "7 处“T1 空”");
-  assert.equal(translator.say("“T1 blank” at noon"), "“T1 blank” at noon");
-  assert.equal(translator.say("deliver Vote (term 2 · granted yes)"), "送达 Vote（任期 2 · 同意：是）");
-  assert.equal(translator.phrase("“blank” at 7"), "7 处“空”");
-  assert.equal(translator.say("“blank” at 7"), "7 处“blank”");
-  assert.equal(translator.say("term blank"), "任期空");
-  assert.equal(translator.say("T1 blank, put x blank"), "T1 空，put x blank");
-  assert.equal(translator.say("Gray, Lamport & Reuter, 1993"), "Gray, Lamport & Reuter, 1993");
+  const [blank, field] = [made("{0} {1}", "T1", "blank"), (name, value) => made("{0} {1}", name, value)];
+  const fields = listed(" · ", field("term", "2"), field("granted", "yes"));
+  for (const [phrase, chinese] of [
+    [made("“{0}” at {1}", blank, "7"), "7 处“T1 空”"],
+    [made("“{0}” before {1}", blank, "noon"), "“T1 blank” before noon"],
+    [made("deliver {0} ({1})", "Vote", fields), "送达 Vote（任期 2 · 同意：是）"],
+    [made("“{0}” at {1}", "blank", "7"), "7 处“blank”"],
+    [made("{0} blank", "term"), "任期空"],
+    [listed(", ", blank, "put x blank"), "T1 空，put x blank"],
+    [listed(", ", "Gray", "Lamport & Reuter", "1993"), "Gray, Lamport & Reuter, 1993"],
+  ])
+    assert.equal(translator.translated(phrase), chinese);
+  assert.equal(translator.view(made("“{0}” at {1}", "blank", "7")), "7 处“空”");
   assert.deepEqual(translator.view({ text: { english: "term" }, applied: ["term"] }), {
     text: "任期",
     applied: ["term"],
@@ -375,26 +383,15 @@ test("what stands in a hole is said in turn, and what nobody knows stays as it i
 });
 
 test("a sentence with its template is said by it, and what stands in its holes in turn", () => {
-  const translator = new Translator(
-    (text) => (text === "n1 holds x, not 3." ? ["{0} holds {1}, not {2}.", "n1", "x", "3"] : []),
-    {
-      names: {},
-      words: {
-        "{0} holds {1}, not {2}.": "{0} 持有{1}，而不是 {2}。",
-        "tag {0}": "标签 {0}",
-        nobody: "无",
-      },
-    },
-  );
-  const said = {
-    template: "{0} holds {1}, not {2}.",
-    values: ["n1 holds x, not 3.", { template: "tag {0}", values: ["2.n1"] }, "7"],
-  };
-  // The first value looks like a sentence of its own, and is one.
-  assert.equal(translator.phrase(said), "n1 持有 x，而不是 3。持有标签 2.n1，而不是 7。");
-  assert.equal(translator.phrase("nobody"), "无");
-  assert.equal(translator.phrase({ template: "{0} is new.", values: ["nobody"] }), "无 is new.");
-  assert.equal(translator.phrase({ template: "a tag {0}", plural: "tag {0}", values: ["1"] }), "标签 1");
+  const words = { "{0} holds {1}, not {2}.": "{0} 持有{1}，而不是 {2}。", "tag {0}": "标签 {0}", nobody: "无" };
+  const translator = new Translator({ names: {}, words });
+  const holds = (...values) => made("{0} holds {1}, not {2}.", ...values);
+  const said = holds(holds("n1", "x", "3"), made("tag {0}", "2.n1"), "7");
+  assert.equal(translator.translated(said), "n1 持有 x，而不是 3。持有标签 2.n1，而不是 7。");
+  assert.equal(translator.translated("nobody"), "无");
+  assert.equal(translator.translated({ ...made("tag {0}", "1"), english: "a tag 1" }), "标签 1");
+  // A bare string among the values is a user's data.
+  assert.equal(translator.translated({ ...made("tag {0}", "nobody"), values: ["nobody"] }), "标签 nobody");
 });
 
 test("a blank stands where Chinese meets letters, whatever is in a hole, and none within Chinese", () => {
@@ -445,13 +442,14 @@ test("what clients wrote is left as it is, whatever word it is; what they were t
 });
 
 test("a shorter form is a piece of the translation, and never an English abbreviation", () => {
-  const translator = new Translator(() => [], {
+  const translator = new Translator({
     names: {},
-    words: { promised: "已承诺", "entry 2: x=1": "条目 2：x=1" },
+    words: { promised: "已承诺", "entry 2: x=1": "条目 2：x=1", "x = 1 of 2": "x = 2 之 1" },
   });
   const shorter = [
     { english: "prom.", full: { english: "promised" } },
     { english: "entry 2", full: { english: "entry 2: x=1" } },
+    { english: "1 of 2", full: { english: "x = 1 of 2" } },
   ];
-  assert.deepEqual(translator.view(shorter), ["已承诺", "条目 2"]);
+  assert.deepEqual(translator.view(shorter), ["已承诺", "条目 2", "2 之 1"]);
 });

@@ -2,14 +2,12 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { inEnglish, inPhrases } from "../../www/core/phrase.js";
 import { Translator } from "../../www/i18n/messages.js";
-import { protocolText, shippedText, wordingOf } from "../../pkg/node.js";
+import { Playground, protocolText, shippedText } from "../../pkg/node.js";
 
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url));
-const translator = new Translator(
-  wordingOf,
-  ...["written", "common"].map((name) => JSON.parse(read(`words/zh/${name}.json`))),
-);
+const translator = new Translator(...["written", "common"].map((name) => JSON.parse(read(`words/zh/${name}.json`))));
 
 /** Changes of the shipped election, each of which is a mistake that people make. */
 const MISTAKES = [
@@ -48,11 +46,11 @@ test("every mistake has its sentence in Chinese", () => {
   const told = new Set();
   const wrong = MISTAKES.flatMap(([right, typed]) => {
     assert.ok(election.includes(right), right);
-    const { problem } = protocolText(election.replace(right, typed));
+    const { problem } = inPhrases(Playground, () => protocolText(election.replace(right, typed)));
     if (!problem) return [`“${typed}” is no mistake`];
-    told.add(problem.message);
-    const said = translator.say(problem.message);
-    return /[A-Za-z]{2}/.test(said.replace(NOTATION, "")) ? [`${problem.message} → ${said}`] : [];
+    told.add(inEnglish(problem.message));
+    const said = translator.translated(problem.message);
+    return /[A-Za-z]{2}/.test(said.replace(NOTATION, "")) ? [`${inEnglish(problem.message)} → ${said}`] : [];
   });
   assert.deepEqual(wrong, []);
   assert.ok(told.size > 15, `${told.size} sentences`);

@@ -1,9 +1,10 @@
 // Searches a table on this thread, for an embedded run and for `render`. A page of another origin cannot start our worker.
 
 // @ts-expect-error: only the page uses this export, so the package does not declare it.
-import { tableAnswer } from "../../../pkg/consensus_playground.js";
+import { Playground, tableAnswer } from "../../../pkg/consensus_playground.js";
 import { callCoreAsync } from "../../core/engine.js";
 import { fieldsOf } from "../../core/fields.js";
+import { inPhrases } from "../../core/phrase.js";
 
 let count = 0;
 
@@ -17,6 +18,8 @@ export function localSearcher(pause) {
     (last = last
       .catch(() => {})
       .then(pause)
-      .then(() => callCoreAsync(() => tableAnswer(fieldsOf({ id, request, ...fields }), text))));
+      .then(() =>
+        callCoreAsync(() => inPhrases(Playground, () => tableAnswer(fieldsOf({ id, request, ...fields }), text))),
+      ));
   return { ask, end: () => void ask("end", {}).catch(() => {}) };
 }

@@ -206,7 +206,9 @@ export function create(host, app) {
     if (figure.playground !== playground) figure = { playground, failure: playground.figureFailure(0, FIGURE_STEPS) };
     const failure = (figure.failure ??= playground.figureFailure(frame.cursor.index, frame.cursor.index + 1));
     if (!failure) return null;
-    const where = link(app.t("protocol.figureFails", { line: failure.line }), () => code.goTo({ line: failure.line, column: failure.column }));
+    const where = link(app.t("protocol.figureFails", { line: failure.line }), () =>
+      code.goTo({ line: failure.line, column: failure.column }),
+    );
     return html`<p class="notice warn figure-warning" role="status">${where} ${app.translated(failure.message)}</p>`;
   }
 
