@@ -237,7 +237,7 @@ fn told(run: &Timeline, from: u64, step: u64, candidate: &Candidate) -> Option<E
     if changed < step {
         summary = phrase!("No escape was found as late as step {0}. {1}", step, summary);
     }
-    Some(Escape { from: from as u32, summary, text: text::print(&timeline.export(end)).into() })
+    Some(Escape { from: from as u32, summary, text: text::print(&timeline.export(end)) })
 }
 
 /// A step in words.

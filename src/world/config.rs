@@ -78,7 +78,7 @@ pub struct Config {
     pub seed: u64,
     /// The conditions of all links that have none of their own.
     pub network: LinkConditions,
-    /// Links that differ, by sender and receiver. A client appears under its code as an endpoint.
+    /// Links that differ, by sender and receiver.
     pub links: SortedMap<(Endpoint, Endpoint), LinkConditions>,
     /// The patience of clients.
     pub client: ClientConditions,
@@ -92,8 +92,7 @@ pub struct Config {
     pub rules_off_at: SortedMap<NodeId, RuleSet>,
     /// The values of the protocol's settings, in order.
     pub settings: Vec<u32>,
-    /// Disks that are not empty at the start, in the words of the protocol. An entry beyond the last node
-    /// holds the scenario's sites.
+    /// Disks that are not empty at the start, in the words of the protocol.
     pub disks: SortedMap<NodeId, String>,
     /// The data centres in which nodes and clients are; empty for none.
     pub sites: Sites,

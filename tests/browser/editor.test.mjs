@@ -4,7 +4,17 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
 import { openScenario, openText, ready, seek, state } from "./internals.mjs";
-import { browser, fromNodeMenu, keptWorks, open, openNewRun, scrollToLine, server, useBrowser } from "./lib.mjs";
+import {
+  browser,
+  fromNodeMenu,
+  keptWorks,
+  open,
+  openNewRun,
+  scrollToLine,
+  server,
+  showPanel,
+  useBrowser,
+} from "./lib.mjs";
 
 useBrowser();
 
@@ -290,6 +300,18 @@ test("the editor names a function of the figure that fails, and the inspector na
   await fromNodeMenu(page, 0, "More");
   const value = (within) => page.locator(`${within} > .facts td`).first().textContent();
   assert.deepEqual([await value(".panel.inspector"), await value(".source-values")], ["n2", "1"]);
+  calm();
+  await page.close();
+});
+
+test("a mistake in a scenario is named in the page's language, even if it quotes the words of a network failure", async () => {
+  const { page, calm } = await open(browser, server.address, "?lang=zh&protocol=raft", LAPTOP);
+  await showPanel(page, "scenario");
+  await page.locator(".panel.scenario .cm-content").fill("protocol raft\nwithout NetworkError\n");
+  await page.getByRole("button", { name: "应用", exact: true }).click();
+  const message = page.locator(".panel.scenario .editor-message", { hasText: "NetworkError" });
+  assert.match(await message.innerText(), /规则/);
+  assert.doesNotMatch(await message.innerText(), /there is no/);
   calm();
   await page.close();
 });

@@ -51,3 +51,12 @@ test("the page around a costly embedded run answers, and the reader stops it", a
   calm();
   await page.close();
 });
+
+test("a run that reaches a bound says so in the page's language", async () => {
+  const page = await browser.newPage(STILL);
+  await page.goto(`${server.address}?lang=zh#${SLOW}`);
+  const toast = page.getByText("运行提前结束");
+  await toast.waitFor({ timeout: 120_000 });
+  assert.doesNotMatch(await toast.innerText(), /[a-z]{3}/);
+  await page.close();
+});

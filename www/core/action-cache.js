@@ -1,6 +1,6 @@
 // A cache of a run's action rows, fetched in chunks as they are shown, and an index of its faults and violations.
 
-import { A, B, AT_MS, CODE, Code, FLAGS, FLAG_CUT, FLAG_VIOLATED, ROW } from "./action-rows.js";
+import { AT_MS, CODE, Code, FLAGS, FLAG_CUT, FLAG_VIOLATED, ROW } from "./action-rows.js";
 
 const CHUNK = 512;
 const CHUNKS_KEPT = 96;

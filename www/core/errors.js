@@ -30,7 +30,8 @@ const LOST =
  * @param {unknown} error
  */
 export function isLost(error) {
-  return error instanceof DownloadError || LOST.test(messageOf(error));
+  // The core's messages quote the user's text, which may contain any of these words.
+  return error instanceof DownloadError || (!isCoreError(error) && LOST.test(messageOf(error)));
 }
 
 /** The keys of the heading, the explanation and the button for an error that `isLost`. */

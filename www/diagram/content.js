@@ -1,6 +1,6 @@
 // Reads the contents of a range of steps from a run's records.
 
-import { A, B, CODE, Code, KIND, MESSAGE, SENT, VIOLATED } from "../core/action-rows.js";
+import { A, B, CODE, Code, MESSAGE, SENT, VIOLATED } from "../core/action-rows.js";
 import { MESSAGE as FLYING, MESSAGE_STRIDE } from "../core/types.js";
 import { ActionCache } from "../core/action-cache.js";
 import { ICON_PATHS } from "../lib/dom.js";

@@ -1,10 +1,11 @@
 // Long replays, in slices between which the page answers, shows progress and offers to stop.
 
 import { callCoreAsync } from "../core/engine.js";
-import { isCoreError } from "../core/errors.js";
+import { isCoreError, phraseOf } from "../core/errors.js";
 import { yieldToBrowser } from "./page.js";
 
 /** @typedef {import("./page.js").Page} Page */
+/** @typedef {import("../core/phrase.js").Phrase} Phrase */
 /** @typedef {import("../core/types.js").Playground} Playground */
 
 /** The progress of work that is over, per mille. */
@@ -44,7 +45,7 @@ export async function inSlices(page, piece, isObsolete) {
  * @param {Page | null} page
  * @param {() => Playground} begin
  * @param {() => boolean} [isObsolete]
- * @returns {Promise<{playground: Playground, cut: string | null}>} `cut` is null for a whole run, empty for a stopped
+ * @returns {Promise<{playground: Playground, cut: Phrase | null}>} `cut` is null for a whole run, empty for a stopped
  *   one, and otherwise names the bound
  */
 export async function replayed(page, begin, isObsolete) {
@@ -53,6 +54,7 @@ export async function replayed(page, begin, isObsolete) {
     await page.requestModule(error);
     return callCoreAsync(begin);
   });
+  /** @type {Phrase} */
   let cut = "";
   try {
     if (await inSlices(page, playground.replay, isObsolete)) return { playground, cut: null };
@@ -62,13 +64,13 @@ export async function replayed(page, begin, isObsolete) {
       playground.free();
       throw error;
     }
-    cut = error.message;
+    cut = phraseOf(error);
   }
   playground.stop();
   return { playground, cut };
 }
 
-/** Says why a run is shorter than its scenario. @param {Page} page @param {string} cut */
+/** Says why a run is shorter than its scenario. @param {Page} page @param {Phrase} cut */
 export function reportCut(page, cut) {
-  page.toast(cut ? page.t("toast.bound", { why: cut }) : page.t("toast.stopped"), "bad");
+  page.toast(cut ? page.t("toast.bound", { why: page.translated(cut) }) : page.t("toast.stopped"), "bad");
 }

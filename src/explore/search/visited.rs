@@ -30,7 +30,7 @@ impl Default for Visited {
 
 impl Visited {
     /// The number of states.
-    pub fn len(&self) -> u64 {
+    pub(crate) fn len(&self) -> u64 {
         self.count
     }
 

@@ -7,7 +7,7 @@ use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId};
 use crate::model::operation::Operation;
 use crate::world::bounds::MESSAGES_MAX;
 use crate::world::{Envelope, World};
-use stdx::stable_hash::{hash_of, scramble};
+use stdx::stable_hash::hash_of;
 
 /// The label of a transition. It names messages by content, so it is the same in every run that takes it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -48,10 +48,6 @@ impl Move {
     pub(in crate::explore) fn key(&self) -> u64 {
         match self {
             Move::Deliver(hash) => *hash,
-            Move::Act(ActionKind::NodeAction { node, action }) => {
-                // Random walks choose by this key, and stored tasks name their seeds.
-                scramble(u64::from(node.0) << 32 | u64::from(*action) << 16 | 0xFFFE)
-            }
             other => hash_of(other),
         }
     }

@@ -67,7 +67,7 @@ pub(crate) struct ActionJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     node: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    timer: Option<Phrase>,
+    timer: Option<&'static str>,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     violated: bool,
     text: Phrase,
@@ -182,8 +182,7 @@ fn action_json(world: &World, kind: &ActionKind) -> ActionJson {
         ActionKind::Duplicate(id) => on_message("duplicate", *id),
         ActionKind::Delay { message, .. } => on_message("delay", *message),
         ActionKind::Fire { node, timer } => {
-            let timer =
-                world.sheet().timers.get(usize::from(timer.0)).map(|timer| timer.name.into());
+            let timer = world.sheet().timers.get(usize::from(timer.0)).map(|timer| timer.name);
             ActionJson { timer, ..on_node("fire", node) }
         }
         ActionKind::Crash(node) => on_node("crash", node),

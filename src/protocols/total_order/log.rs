@@ -75,7 +75,7 @@ impl Hash for Log {
 
 impl Log {
     /// The number of messages.
-    pub fn len(&self) -> u64 {
+    pub(crate) fn len(&self) -> u64 {
         self.entries.len() as u64
     }
 

@@ -3,12 +3,13 @@
 import { RequestWorker } from "./request-worker.js";
 
 /** @import { Conclusion } from "../../../pkg/consensus_playground.js" */
+/** @import { Phrase } from "../phrase.js" */
 /** @import { WhyEscape, WhyReport } from "../../../src/page/types.js" */
 /**
  * @typedef {{failure: Conclusion | null, start: WhyReport, advance: WhyReport, scenario: string,
  *   explain: [report: WhyReport, isDone: boolean], escape: WhyEscape | null,
- *   picture: [svg: string, untranslated: string[]],
- *   diagram: [diagram: import("../../../src/page/why.js").WhyDiagram, untranslated: string[]]}} Answers
+ *   picture: [svg: string, untranslated: Phrase[]],
+ *   diagram: [diagram: import("../../../src/page/why.js").WhyDiagram, untranslated: Phrase[]]}} Answers
  */
 
 /** @extends {RequestWorker<Answers>} */

@@ -40,7 +40,7 @@ function guideOf(app) {
   const made = new Guide(app);
   guide = made;
   const host = /** @type {HTMLElement} */ (document.getElementById("sentence"));
-  const onError = (/** @type {import("../../core/types.js").CoreError} */ error) => app.toast(error.message, "bad");
+  const onError = (/** @type {unknown} */ error) => app.reportError(error);
   const following = (/** @type {Item} */ item) => {
     const later = items[items.indexOf(item) + 1];
     return later ? { title: later.title, open: () => begin(app, later, onError) } : null;

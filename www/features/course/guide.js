@@ -387,7 +387,7 @@ export class Guide extends Emitter {
           prediction.right = found.indexOf(index);
           this.emit("change");
         },
-        (error) => (isCoreError(error) ? app.toast(error.message, "bad") : app.fail(error)),
+        (error) => app.reportError(error),
       );
     }
     this.emit("change");

@@ -14,8 +14,7 @@ export class FileCheck {
   checker = new Checker();
   /** @type {"running" | "done" | "stopped" | "wrong" | "failed"} */
   state = "running";
-  /** Why nothing can be checked. */
-  /** @type {import("../../core/phrase.js").Phrase} */
+  /** Why nothing can be checked. @type {import("../../core/phrase.js").Phrase} */
   why = "";
   /** The line that cannot be read. @type {number | null} */
   wrongLine = null;

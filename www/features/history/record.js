@@ -1,7 +1,7 @@
 // The history of the run up to the present moment, and its verdicts. It is checked again whenever it has grown, one
 // check at a time.
 
-import { isCoreError, isLost } from "../../core/errors.js";
+import { isCoreError, isLost, phraseOf } from "../../core/errors.js";
 import { callCoreAsync } from "../../core/engine.js";
 import { Checker } from "./client.js";
 import { limits } from "./limits.js";
@@ -51,8 +51,7 @@ export class Record {
   standing = null;
   /** @type {"idle"|"running"|"done"|"stopped"|"wrong"|"failed"} */
   state = "idle";
-  /** Why nothing can be checked. */
-  /** @type {import("../../core/phrase.js").Phrase} */
+  /** Why nothing can be checked. @type {import("../../core/phrase.js").Phrase} */
   why = "";
 
   /** @type {Map<string, Known>} */
@@ -89,7 +88,7 @@ export class Record {
       if (!isCoreError(error) && !isLost(error)) return this.app.fail(error);
       if (this.state === "running") this.checker.stop();
       this.#next = null;
-      this.#rest(isLost(error) ? "failed" : "wrong", /** @type {Error} */ (error).message);
+      this.#rest(isLost(error) ? "failed" : "wrong", phraseOf(error));
     } finally {
       this.#isReading = false;
       this.#readAt = performance.now();

@@ -14,7 +14,7 @@ import { reference } from "./reference.js";
 export function create(host, app) {
   /** The text of the open run, which the editor's is compared with. */
   let base = "";
-  /** @type {{message: string, at: import("../../ui/code-editor.js").Problem | null} | null} */
+  /** @type {{thrown: unknown, at: import("../../ui/code-editor.js").Problem | null} | null} */
   let error = null;
   let isApplying = false;
   const editorHost = h("div", { class: "editor" });
@@ -57,8 +57,8 @@ export function create(host, app) {
         await noteRounding(app, text);
       }
     } catch (thrown) {
-      const { message = String(thrown), line, column } = Object(thrown);
-      error = { message, at: line ? { line, column: column ?? 1 } : null };
+      const { line, column } = Object(thrown);
+      error = { thrown, at: line ? { line, column: column ?? 1 } : null };
       if (error.at) editor.scrollTo(error.at);
     }
     isApplying = false;
@@ -95,7 +95,7 @@ export function create(host, app) {
         </p>
         <div class="editor-message" role="alert">
           ${at && [link(app.t("scenario.place", { line: at.line, column: at.column }), () => editor.goTo(at)), app.t("page.colon")]}
-          ${error && whyOf(app, error)}
+          ${error && whyOf(app, error.thrown)}
         </div>
         ${editorHost}
         <div>${guard([app.language, app.run.sheet], () => reference(app))}</div>

@@ -33,8 +33,7 @@ export async function openCourse(app, button, onError) {
     await (await course(app)).openList(app, button, onError);
   } catch (error) {
     withRetry(error, () => openCourse(app, button, onError));
-    if (isCoreError(error)) app.toast(error.message, "bad");
-    else app.fail(error);
+    app.reportError(error);
   }
 }
 
