@@ -30,7 +30,8 @@
 //! # Ok::<(), api::Error>(())
 //! ```
 
-// The page's module and the command each use a part of the crate. A build with `internals` reports unused code.
+// The page's module and the command each use a part of the crate. A build with `internals` reports
+// unused code.
 #![cfg_attr(not(feature = "internals"), allow(dead_code, unused_imports))]
 
 // The page's module has no use for it, and loads protocols in another way.

@@ -209,7 +209,9 @@ pub(crate) fn verify_challenges(
     };
     let nodes = scenario.config.nodes;
     let too_large = (nodes > TILED_NODES_MAX).then(|| {
-        format!("not checked: goals are offered with at most {TILED_NODES_MAX} nodes, and here are {nodes}").into()
+        let most = TILED_NODES_MAX;
+        format!("not checked: goals are offered with at most {most} nodes, and here are {nodes}")
+            .into()
     });
     let stop = &|| too_large.clone().or_else(stop);
     let verify = |challenge: &Block| {

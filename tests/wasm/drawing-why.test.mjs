@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { Playground, whyAnswer } from "../../pkg/node.js";
 import { fieldsOf } from "../../www/core/fields.js";
-import { inEnglish, inPhrases } from "../../www/core/phrase.js";
+import { inEnglish, inPhrases } from "../../www/i18n/phrase.js";
 import { groupBounds } from "../../www/drawing/backends/hit-test.js";
 import { estimatedText } from "../../www/drawing/font-metrics.js";
 import { centreOf, distanceToPath } from "../../www/drawing/geometry.js";

@@ -117,7 +117,7 @@ test("what is known to find a run goes into the form's fields and out of them ag
       const { rule } = run;
       runs++;
       const opened = Playground.fromText(run.text);
-      assert.deepEqual(opened.about().rulesOff.includes(rule), rules.has(rule));
+      assert.deepEqual(opened.about().rulesOff.includes(rule), rules.includes(rule));
       const [{ request }] = opened.searchPlan(fieldsOf(form), true, 1).levels;
       // The core reads the form's lines as it reads the table's.
       const [one, other] = [run.request.join("\n"), request].map((lines) => Explorer.fromText(run.text, lines));

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import "../../pkg/node.js";
+import { inEnglish } from "../../www/i18n/phrase.js";
 import { historyIn } from "../../www/features/history/folder.js";
 
 /** A folder as browsers hand it over, from what is in it: texts are files. */
@@ -54,7 +55,7 @@ test("the latest run of any test is taken, and the rest is accounted for", async
   const content = { append: { "20260302T100000.000Z": run("new") }, register: { "20250101T100000.000Z": run("old") } };
   const found = await historyIn(folder("store", content));
   assert.equal(await found?.file.text(), "new");
-  assert.deepEqual(found?.omitted, [
+  assert.deepEqual(found?.omitted.map(inEnglish), [
     "Ignored 1 other run, since only `store/append/20260302T100000.000Z` is checked.",
     "Ignored files beside the history: `n1/`.",
   ]);

@@ -277,7 +277,8 @@ test("a stale or wrong action is refused and the object stays usable", () => {
     [42, "no-such-name"],
   ];
   for (const [action, code] of wrong) {
-    const error = thrown(() => playground.act(action));
+    const { phrase, ...error } = thrown(() => playground.act(action));
+    assert.equal(phrase.english, error.message);
     assert.deepEqual([error.kind, error.code], ["refused", code], JSON.stringify(action));
     assert.deepEqual(playground.can(action), error, "can() says the same");
   }

@@ -1,15 +1,25 @@
 // Checks a step's sentence against the views of the run before and after the step. It shares no code with the generator:
 // each template is a claim, which is verified from the messages in flight, the inspector's fields and the picture.
 import { readFileSync } from "node:fs";
-import { inEnglish, inPhrases } from "../../www/core/phrase.js";
+import { inEnglish, inPhrases } from "../../www/i18n/phrase.js";
 import { CLIENT_BASE } from "../../www/core/types.js";
 import { flightsAt } from "../../www/drawing/flights.js";
 import { clauseFaults, factsOf } from "./written-oracle.mjs";
 
 export const english = inEnglish;
 
+/** The phrases that source code has worded. Their templates may equal the core's, and claim something else. */
+const fromSource = new WeakSet();
+const withBareHoles = (template) => template.replace(/\{\w+\}/g, "{}");
+
 /** The sentence of a step, with the parts of its phrases. */
-export const sentenceAt = (playground, index) => inPhrases(playground.constructor, () => playground.sentence(index));
+export function sentenceAt(playground, index) {
+  const sentence = inPhrases(playground.constructor, () => playground.sentence(index));
+  const source = new Set(playground.sourceWords(0).map(withBareHoles));
+  for (const part of partsOf(sentence.text))
+    if (/^[a-z]/.test(part.template ?? "") && source.has(withBareHoles(part.template))) fromSource.add(part);
+  return sentence;
+}
 
 const wordsOf = (table) => JSON.parse(readFileSync(new URL(`../../words/zh/${table}.json`, import.meta.url))).words;
 const CORE_WORDS = { ...wordsOf("common"), ...wordsOf("sentence") };
@@ -217,7 +227,7 @@ function cellsOf({ tiles, parts }) {
 }
 
 function* changeFaults({ changes }, before, after) {
-  const shows = (item, text) => JSON.stringify(item ?? null).includes(JSON.stringify(text).slice(1, -1));
+  const shows = (item, text) => JSON.stringify(item ?? null).includes(JSON.stringify(english(text)).slice(1, -1));
   for (const change of changes) {
     const [was, is] = [before, after].map(({ picture }) => cellsOf(picture).get(change.id));
     // A row may have moved, so its old value is sought in the whole picture.
@@ -227,7 +237,9 @@ function* changeFaults({ changes }, before, after) {
 }
 
 /** True unless the phrase makes a claim that the step refutes. */
-export function holds({ template, values = [] }, before, after) {
+export function holds(phrase, before, after) {
+  const { template, values = [] } = phrase;
+  if (fromSource.has(phrase)) return true;
   try {
     return CLAIMS[template]?.(stepOf(before, after), ...values.map(english)) ?? true;
   } catch (error) {
@@ -240,7 +252,7 @@ export function holds({ template, values = [] }, before, after) {
 /** The clauses of a phrase that come from source code. They have several words, and stand outside quotation marks. */
 export function ownClauses(phrase) {
   const { template, values = [] } = phrase;
-  if (template && (template in CORE_WORDS || !/[a-z]/.test(template)))
+  if (template && !fromSource.has(phrase) && (template in CORE_WORDS || !/[a-z]/.test(template)))
     return values.flatMap((value, at) => (isQuoted(phrase, at) ? [] : ownClauses(value)));
   return /^(n\d+ )?[a-z]+ [^ ]/.test(english(phrase)) ? [english(phrase)] : [];
 }

@@ -72,13 +72,15 @@ function* randomSteps(playground, below) {
 }
 
 /** The templates and clauses of a phrase that have no translation. Single words may be a client's. */
-function untranslated(phrase, translator) {
+function untranslated(phrase, translator, whole = translator.translated(phrase, () => false)) {
   if (!phrase.template && english(phrase).startsWith("“")) return [];
   const { template = english(phrase), values = [] } = phrase;
   const words = template.match(/[a-z]{2,}(?: [a-z]{2,})+|(?<=\} )[a-z]{3,}|[a-z]{3,}(?= \{)/g) ?? [];
-  if (words.some((word) => translator.translated(phrase, () => false).includes(word))) return [template];
+  const own = translator.translated(phrase, () => false);
+  // A table may translate a list as a whole, without entries for its members.
+  if (words.some((word) => own.includes(word) && whole.includes(word))) return [template];
   // Quoted labels and cells belong to the figure, whose translation words.test.mjs checks.
-  return values.flatMap((value, at) => (template.includes(`“{${at}}”`) ? [] : untranslated(value, translator)));
+  return values.flatMap((value, at) => (template.includes(`“{${at}}”`) ? [] : untranslated(value, translator, whole)));
 }
 
 /** True if the oracle rejects a claim once one of its values is wrong. */

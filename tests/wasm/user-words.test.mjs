@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { Judging, Playground, addModule } from "../../pkg/node.js";
-import { inPhrases } from "../../www/core/phrase.js";
+import { inPhrases } from "../../www/i18n/phrase.js";
 import { Translator, tableOf } from "../../www/i18n/messages.js";
 import { LARGE, sample } from "./tier.mjs";
 

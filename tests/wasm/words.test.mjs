@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { inEnglish, inPhrases } from "../../www/core/phrase.js";
+import { inEnglish, inPhrases } from "../../www/i18n/phrase.js";
 import { Translator, filled, tableOf } from "../../www/i18n/messages.js";
 import zh from "../../www/locale/zh.history.js";
 import { Judging, Playground } from "../../pkg/node.js";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { inEnglish, inPhrases } from "../../www/core/phrase.js";
+import { inEnglish, inPhrases } from "../../www/i18n/phrase.js";
 import { Translator } from "../../www/i18n/messages.js";
 import { Playground, protocolText, shippedText } from "../../pkg/node.js";
 

@@ -5,7 +5,7 @@ import { lookUp } from "../i18n/i18n.js";
 import { DownloadError, isOutdated, reload } from "../lib/build.js";
 
 /** @typedef {import("./types.js").CoreError} CoreError */
-/** @typedef {import("./phrase.js").Phrase} Phrase */
+/** @typedef {import("../i18n/phrase.js").Phrase} Phrase */
 /** @typedef {{language: import("../i18n/i18n.js").Language, t: import("../locale/keys.js").Translate, translated: (phrase: Phrase) => string}} Translating */
 
 /** @typedef {typeof import("./playground.js").engine} Engine */

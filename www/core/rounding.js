@@ -2,14 +2,14 @@
 
 import { Playground, roundingNotes as notesOf } from "../../pkg/consensus_playground.js";
 import { callCoreAsync } from "./engine.js";
-import { inPhrases } from "./phrase.js";
+import { inPhrases } from "../i18n/phrase.js";
 
 /** The core's notes. A text without a fraction fetches no module for them. @param {string} text */
 export async function roundingNotes(text) {
   return /\brtt\s.*\.\d/.test(text) ? callCoreAsync(() => inPhrases(Playground, () => notesOf(text))) : [];
 }
 
-/** @param {{translated(phrase: import("./phrase.js").Phrase): string, toast(text: string): void}} page @param {string} text */
+/** @param {{translated(phrase: import("../i18n/phrase.js").Phrase): string, toast(text: string): void}} page @param {string} text */
 export async function noteRounding(page, text) {
   for (const note of await roundingNotes(text)) page.toast(page.translated(note));
 }

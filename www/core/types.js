@@ -32,7 +32,7 @@
 
 /**
  * An error, of the core or of the page itself, which knows no line. `phrase` is the message with its parts.
- * @typedef {import("./phrase.js").Phrase} Phrase
+ * @typedef {import("../i18n/phrase.js").Phrase} Phrase
  * @typedef {import("../../src/page/types.js").SessionError} SessionError
  * @typedef {Omit<SessionError, "line" | "column"> & Partial<SessionError> & {phrase?: Phrase}} CoreError
  */

@@ -4,9 +4,9 @@
 //
 // Only the phrases in the core's answers are texts for people. Everything else is notation or data.
 
-import { inEnglish, inPhrases } from "../core/phrase.js";
+import { inEnglish, inPhrases } from "./phrase.js";
 
-/** @import { Phrase } from "../core/phrase.js" */
+/** @import { Phrase } from "./phrase.js" */
 
 /**
  * @typedef {object} Table

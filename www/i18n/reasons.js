@@ -1,9 +1,9 @@
 // The reasons for a consistency checker's verdict.
 
-import { inEnglish } from "../core/phrase.js";
+import { inEnglish } from "./phrase.js";
 import { addWords, lookUp } from "./i18n.js";
 
-/** @import { Phrase } from "../core/phrase.js" */
+/** @import { Phrase } from "./phrase.js" */
 
 addWords({}, () => import("../locale/zh.history.js"));
 

@@ -2,7 +2,7 @@
 
 import { isCoreError, whyOf } from "../core/errors.js";
 import { withNames } from "../core/node-names.js";
-import { inEnglish } from "../core/phrase.js";
+import { inEnglish } from "../i18n/phrase.js";
 import { attachTranslator, fetchWords, keepLanguage, pick, translate } from "../i18n/i18n.js";
 import { startLanguage } from "../i18n/start-language.js";
 import { Emitter } from "../lib/events.js";
@@ -143,7 +143,7 @@ export class Page extends Emitter {
 
   /**
    * A phrase of the core in the page's language. A run translates its own answers; this is for all others.
-   * @param {import("../core/phrase.js").Phrase} phrase
+   * @param {import("../i18n/phrase.js").Phrase} phrase
    * @param {import("../i18n/messages.js").IsData} [isData]
    */
   translated(phrase, isData) {

@@ -5,7 +5,7 @@ import { isCoreError, phraseOf } from "../core/errors.js";
 import { yieldToBrowser } from "./page.js";
 
 /** @typedef {import("./page.js").Page} Page */
-/** @typedef {import("../core/phrase.js").Phrase} Phrase */
+/** @typedef {import("../i18n/phrase.js").Phrase} Phrase */
 /** @typedef {import("../core/types.js").Playground} Playground */
 
 /** The progress of work that is over, per mille. */

@@ -1,7 +1,7 @@
 // The report of a search, for the editor and the explorer: each property with its verdict, what was assumed and what
 // was not tried, and how much of the source ran.
 
-import { inEnglish } from "../core/phrase.js";
+import { inEnglish } from "../i18n/phrase.js";
 import { pageSettings } from "../lib/query.js";
 import { pageAddress } from "../lib/root.js";
 import { addStyles } from "../lib/workers.js";

@@ -1,6 +1,6 @@
 // The steps of a found run in words: the event, its effect, and the later step that needs it.
 
-import { inEnglish } from "../core/phrase.js";
+import { inEnglish } from "../i18n/phrase.js";
 import { addWords } from "../i18n/i18n.js";
 import english from "../locale/en.steps.js";
 // Registers the Chinese of the steps' sentences.
@@ -23,7 +23,7 @@ const FORMS = [
   /^(?<verb>crash|restart|lose-disk) (?<node>\w+)$/,
 ];
 
-/** A line of a scenario as a sentence. @param {RunPage} app @param {import("../core/phrase.js").Phrase} phrase */
+/** A line of a scenario as a sentence. @param {RunPage} app @param {import("../i18n/phrase.js").Phrase} phrase */
 export function eventWords(app, phrase) {
   const line = inEnglish(phrase);
   const parts = FORMS.map((form) => form.exec(line)?.groups).find(Boolean);

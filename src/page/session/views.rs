@@ -234,7 +234,8 @@ views! {
         at_ms: u64,
         /// Why.
         why: Phrase,
-        /// If `why` ends with the values of variables: its beginning, and those values as the source writes them.
+        /// If `why` ends with the values of variables: its beginning, and those values as the source
+        /// writes them.
         state: Option<(Phrase, String)>,
         /// The source code's own account of the violation, after the blamed nodes unless it begins with one.
         account: Vec<Phrase>,

@@ -6,7 +6,8 @@ use super::{Playground, plain};
 
 #[wasm_bindgen]
 impl Playground {
-    /// Chooses between phrases and English strings for the texts in all later answers. Returns the former choice.
+    /// Chooses between phrases and English strings for the texts in all later answers. Returns the
+    /// former choice.
     #[wasm_bindgen(js_name = answerInPhrases)]
     pub fn answer_in_phrases(as_phrases: bool) -> bool {
         stdx::serialise_with_parts(as_phrases)

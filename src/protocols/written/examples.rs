@@ -51,7 +51,8 @@ fn file(name: &str) -> Option<&'static str> {
 #[cfg(target_arch = "wasm32")]
 use crate::lazy_modules::subjects::file;
 
-/// Each example's name, with `listed` or `unlisted` and the checksums of the versions that stored links carry.
+/// Each example's name, with `listed` or `unlisted` and the checksums of the versions that stored links
+/// carry.
 fn versions() -> impl Iterator<Item = (&'static str, &'static str)> {
     file("versions.txt").unwrap_or_default().lines().filter_map(|line| line.split_once(' '))
 }

@@ -2,7 +2,7 @@
 
 import { searchWorker } from "../../lib/workers.js";
 import { fieldsOf } from "../fields.js";
-import { inEnglish } from "../phrase.js";
+import { inEnglish } from "../../i18n/phrase.js";
 import { withModule } from "../user-modules.js";
 
 /** @template Answers the type of the answer to each request */

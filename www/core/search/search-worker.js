@@ -17,7 +17,7 @@ import {
   whyAnswer,
 } from "../../../pkg/consensus_playground.js";
 import { callCoreAsync, start } from "../engine.js";
-import { inPhrases } from "../phrase.js";
+import { inPhrases } from "../../i18n/phrase.js";
 import { addModuleBytes } from "../user-modules.js";
 
 /** The length of a slice: short enough that pausing feels like pausing. */

@@ -11,7 +11,7 @@ import { withModule } from "../user-modules.js";
  *   protocol, the scenario, the moment and the nodes' names
  * @typedef {import("../../../src/page/types.js").ExplorationView} View
  * @typedef {import("../../../src/page/types.js").Story & {transcript?: string,
- *   sentences?: import("../phrase.js").Phrase[],
+ *   sentences?: import("../../i18n/phrase.js").Phrase[],
  *   reasons?: import("../../../src/page/types.js").StepReason[]}} Story
  * @typedef {{language: string, title: string, note: string}} Caption the words under which a run is sent to others
  * @typedef {"waiting"|"running"|"exhausted"|"covered"|"limited"|"found"|"stopped"|"died"} LevelState
@@ -37,7 +37,7 @@ export class Search {
   found = null;
   /** True if a random choice had too many outcomes to try them all. */
   isRandomised = false;
-  /** Why it did not even begin. @type {import("../phrase.js").Phrase} */
+  /** Why it did not even begin. @type {import("../../i18n/phrase.js").Phrase} */
   problem = "";
   /** The most that all workers together have held. */
   memoryMostBytes = 0;

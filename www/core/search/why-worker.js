@@ -3,7 +3,7 @@
 import { RequestWorker } from "./request-worker.js";
 
 /** @import { Conclusion } from "../../../pkg/consensus_playground.js" */
-/** @import { Phrase } from "../phrase.js" */
+/** @import { Phrase } from "../../i18n/phrase.js" */
 /** @import { WhyEscape, WhyReport } from "../../../src/page/types.js" */
 /**
  * @typedef {{failure: Conclusion | null, start: WhyReport, advance: WhyReport, scenario: string,

@@ -1,6 +1,6 @@
 // The sentences for what the core has found: the headline, and what a screen reader is told of the picture.
 
-import { inEnglish } from "../../core/phrase.js";
+import { inEnglish } from "../../i18n/phrase.js";
 import { cellsOf, groupName } from "../../drawing/layouts/bands/measures.js";
 import { namesOf } from "../../drawing/layouts/bands/operations.js";
 import { lookUp } from "../../i18n/i18n.js";
@@ -28,7 +28,7 @@ export function headline(language, { headline: claims, clients }) {
 /** The names of each value, longest first. @param {FigurePage} page */
 export function valueNamesOf(page) {
   const { values, measured, panels } = page.figure;
-  const translated = (/** @type {import("../../core/phrase.js").Phrase} */ phrase) =>
+  const translated = (/** @type {import("../../i18n/phrase.js").Phrase} */ phrase) =>
     panels
       .map(({ protocol = "" }) => page.translators[protocol]?.translated(phrase))
       .find((it) => it && it !== inEnglish(phrase)) ?? inEnglish(phrase);

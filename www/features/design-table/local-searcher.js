@@ -4,7 +4,7 @@
 import { Playground, tableAnswer } from "../../../pkg/consensus_playground.js";
 import { callCoreAsync } from "../../core/engine.js";
 import { fieldsOf } from "../../core/fields.js";
-import { inPhrases } from "../../core/phrase.js";
+import { inPhrases } from "../../i18n/phrase.js";
 
 let count = 0;
 

@@ -4,7 +4,7 @@
 import { Playground, protocolProblems, protocolText } from "../../../pkg/consensus_playground.js";
 import { callCore } from "../../core/engine.js";
 import { isCoreError, whyOf, withRetry } from "../../core/errors.js";
-import { inPhrases } from "../../core/phrase.js";
+import { inPhrases } from "../../i18n/phrase.js";
 import { h } from "../../lib/dom.js";
 import { yieldToBrowser } from "../../run/page.js";
 import { sourcesOf } from "../../run/saved-runs.js";

@@ -2,7 +2,7 @@
 
 import { fetchMore } from "../../core/engine.js";
 import { whyOf } from "../../core/errors.js";
-import { inEnglish } from "../../core/phrase.js";
+import { inEnglish } from "../../i18n/phrase.js";
 import { sourceOf, termTable } from "../../core/search-terms.js";
 import { fetchWords } from "../../i18n/i18n.js";
 import { h } from "../../lib/dom.js";

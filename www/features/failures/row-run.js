@@ -1,6 +1,6 @@
 // The run of a row, opened in place of the user's run.
 
-import { inEnglish } from "../../core/phrase.js";
+import { inEnglish } from "../../i18n/phrase.js";
 import { setAside } from "../../run/set-aside.js";
 import { loadChinese } from "./words.js";
 

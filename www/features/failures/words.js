@@ -1,11 +1,11 @@
 // The words of the panel, and the Chinese of the core's phrases in the table.
 
-import { inEnglish } from "../../core/phrase.js";
+import { inEnglish } from "../../i18n/phrase.js";
 import { addWords } from "../../i18n/i18n.js";
 import { textOf } from "../../lib/files.js";
 import english from "../../locale/en.failures.js";
 
-/** @import { Phrase } from "../../core/phrase.js" */
+/** @import { Phrase } from "../../i18n/phrase.js" */
 
 let inChinese = inEnglish;
 

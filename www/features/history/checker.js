@@ -8,7 +8,7 @@ import init, {
   coreExports,
   judgeLoaded,
 } from "../../../pkg/consensus_playground.js";
-import { inPhrases } from "../../core/phrase.js";
+import { inPhrases } from "../../i18n/phrase.js";
 import { compiled } from "../../lib/files.js";
 
 /**
@@ -34,7 +34,7 @@ import { compiled } from "../../lib/files.js";
  *   | {kind: "standing", id: number, standing: Standing, conclusion: Conclusion} | {kind: "done" | "stopped", id: number}
  *   | {kind: "levels", id: number, levels: Level[], conclusion: Conclusion}
  *   | {kind: "preview", id: number, preview: Preview | null}
- *   | {kind: "wrong", id: number, message: import("../../core/phrase.js").Phrase, line: number | null}
+ *   | {kind: "wrong", id: number, message: import("../../i18n/phrase.js").Phrase, line: number | null}
  *   | {kind: "picture", id: number, model: string, picture: Picture} | {kind: "failed", id: number, message: string}} Answer
  * @typedef {{onmessage: ((event: MessageEvent) => void) | null, postMessage(answer: Answer): void}} Port
  */

@@ -1,7 +1,7 @@
 // The verdict on one model with its evidence: the conflicting operations and the cycle of dependencies behind a
 // violation, and the orders of operations that the checker found.
 
-import { inEnglish } from "../../core/phrase.js";
+import { inEnglish } from "../../i18n/phrase.js";
 import { reasonWords } from "../../i18n/reasons.js";
 import { button, buttons, icon, quiet } from "../../ui/components.js";
 import { html, keyed } from "../../ui/html.js";

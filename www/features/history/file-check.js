@@ -14,7 +14,7 @@ export class FileCheck {
   checker = new Checker();
   /** @type {"running" | "done" | "stopped" | "wrong" | "failed"} */
   state = "running";
-  /** Why nothing can be checked. @type {import("../../core/phrase.js").Phrase} */
+  /** Why nothing can be checked. @type {import("../../i18n/phrase.js").Phrase} */
   why = "";
   /** The line that cannot be read. @type {number | null} */
   wrongLine = null;
@@ -46,7 +46,7 @@ export class FileCheck {
 
   /**
    * @param {string} name @param {string | null} text null if the file is too large
-   * @param {import("../../core/phrase.js").Phrase[]} omitted the core's sentences on the rest of the file's folder @param {() => void} changed
+   * @param {import("../../i18n/phrase.js").Phrase[]} omitted the core's sentences on the rest of the file's folder @param {() => void} changed
    */
   constructor(name, text, omitted, changed) {
     this.name = name;

@@ -1,7 +1,7 @@
 // The middle of a history's page: the evidence for the verdict on one model.
 
 import { lookUp } from "../../i18n/i18n.js";
-import { inEnglish } from "../../core/phrase.js";
+import { inEnglish } from "../../i18n/phrase.js";
 import { reasonWords } from "../../i18n/reasons.js";
 import { h } from "../../lib/dom.js";
 import { icon, quiet } from "../../ui/components.js";

@@ -51,7 +51,7 @@ export function createFilePage(app, openAnother) {
     });
   }
 
-  /** @param {string} name @param {string | null} text null if the file is too large @param {import("../../core/phrase.js").Phrase[]} omitted */
+  /** @param {string} name @param {string | null} text null if the file is too large @param {import("../../i18n/phrase.js").Phrase[]} omitted */
   function open(name, text, omitted) {
     if (check) check.checker.close();
     else leave = viewHistory(app).enter("history", close);

@@ -2,7 +2,7 @@
 
 import { Playground, historyIn as choose } from "../../../pkg/consensus_playground.js";
 import { callCoreAsync } from "../../core/engine.js";
-import { inPhrases } from "../../core/phrase.js";
+import { inPhrases } from "../../i18n/phrase.js";
 
 const DEPTH_MAX = 6;
 

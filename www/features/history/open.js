@@ -26,7 +26,7 @@ export const prepare = (app) =>
 
 /**
  * @param {App} app @param {string} name @param {string | null} text null if the file is too large
- * @param {import("../../core/phrase.js").Phrase[]} [omitted] the core's sentences on the rest of the file's folder
+ * @param {import("../../i18n/phrase.js").Phrase[]} [omitted] the core's sentences on the rest of the file's folder
  */
 export function openHistory(app, name, text, omitted = []) {
   page ??= createFilePage(app, (another) => app.emit("file", another));

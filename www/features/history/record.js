@@ -51,7 +51,7 @@ export class Record {
   standing = null;
   /** @type {"idle"|"running"|"done"|"stopped"|"wrong"|"failed"} */
   state = "idle";
-  /** Why nothing can be checked. @type {import("../../core/phrase.js").Phrase} */
+  /** Why nothing can be checked. @type {import("../../i18n/phrase.js").Phrase} */
   why = "";
 
   /** @type {Map<string, Known>} */
@@ -133,7 +133,7 @@ export class Record {
     this.standing = null;
   }
 
-  /** @param {"done"|"stopped"|"wrong"|"failed"} state @param {import("../../core/phrase.js").Phrase} [why] */
+  /** @param {"done"|"stopped"|"wrong"|"failed"} state @param {import("../../i18n/phrase.js").Phrase} [why] */
   #rest(state, why = "") {
     this.state = state;
     this.why = why;

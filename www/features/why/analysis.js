@@ -1,9 +1,9 @@
 // One analysis as the page holds it: the report so far, its pictures in the page's language, and its escapes.
 
-import { inEnglish } from "../../core/phrase.js";
+import { inEnglish } from "../../i18n/phrase.js";
 import { WhyWorker } from "../../core/search/why-worker.js";
 
-/** @import { Phrase } from "../../core/phrase.js" */
+/** @import { Phrase } from "../../i18n/phrase.js" */
 
 /** The work of one request, about 50 ms. Other requests are served between two of them. */
 const SLICE_WORK = 1_000_000;

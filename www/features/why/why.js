@@ -59,7 +59,7 @@ export class WhyView {
   #isSuspended = false;
   /**
    * The escapes that are branches already. The replay with the missing rule has no step.
-   * @type {{run: number, step: number | null, branch: number, from: number, length: number, summary: import("../../core/phrase.js").Phrase}[]}
+   * @type {{run: number, step: number | null, branch: number, from: number, length: number, summary: import("../../i18n/phrase.js").Phrase}[]}
    */
   #escapes = [];
   /** This view's headline, and the one that it covers. @type {{own: Headline | null, covered: Headline | null}} */
@@ -266,7 +266,7 @@ export class WhyView {
     this.#addBranch(step, found.from, found.summary);
   }
 
-  /** Records the run's new branch as an escape, and plays it. @param {number | null} step @param {number} from @param {import("../../core/phrase.js").Phrase} summary */
+  /** Records the run's new branch as an escape, and plays it. @param {number | null} step @param {number} from @param {import("../../i18n/phrase.js").Phrase} summary */
   #addBranch(step, from, summary) {
     this.app.run.markModified();
     const { branch, length } = this.app.run.playground.cursor();

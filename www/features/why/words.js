@@ -1,6 +1,6 @@
 // The words of the analysis: the view's catalogue, and a table for the core's sentences that is not in the first load.
 
-import { inEnglish } from "../../core/phrase.js";
+import { inEnglish } from "../../i18n/phrase.js";
 import { addWords } from "../../i18n/i18n.js";
 import { textOf } from "../../lib/files.js";
 import english from "../../locale/en.why.js";
@@ -19,7 +19,7 @@ addWords(english, async () => {
   return import("../../locale/zh.why.js");
 });
 
-/** Translates a sentence of the analysis. @param {import("../../run/app.js").App} app @param {import("../../core/phrase.js").Phrase} phrase */
+/** Translates a sentence of the analysis. @param {import("../../run/app.js").App} app @param {import("../../i18n/phrase.js").Phrase} phrase */
 export function analysisText(app, phrase) {
   const { translator } = app.run.playground;
   if (!translator || !table) return app.withNames(inEnglish(phrase));

@@ -28,7 +28,7 @@ function explanation(page, { why, wordings }) {
  * A recording stores a phrase as a table from the English of each part to its template and values.
  * @param {string} english
  * @param {Map<string, string[]>} wordings
- * @returns {import("../../core/phrase.js").Phrase}
+ * @returns {import("../../i18n/phrase.js").Phrase}
  */
 function recordedPhrase(english, wordings) {
   const [template, ...values] = wordings.get(english) ?? [];

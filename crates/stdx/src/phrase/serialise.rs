@@ -16,8 +16,8 @@ thread_local! {
     static WITH_PARTS: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Chooses whether this thread serialises phrases with their parts. `Phrase` in `www/core/phrase.js` describes
-/// that form. Returns the former choice.
+/// Chooses whether this thread serialises phrases with their parts. `Phrase` in `www/i18n/phrase.js`
+/// describes that form. Returns the former choice.
 pub fn serialise_with_parts(with_parts: bool) -> bool {
     WITH_PARTS.replace(with_parts)
 }
