@@ -12,6 +12,9 @@ use stdx::Phrase;
 use stdx::added::Added;
 use stdx::stable_hash::{Purpose, draw};
 
+/// The mask with every invariant's bit. Once there is a leader, all invariants have something to judge.
+pub(crate) const EVERY_INVARIANT: u16 = !0;
+
 /// The effects that a handler asks of the world.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Effects {
@@ -153,7 +156,7 @@ impl<'a, P: Protocol> Context<'a, P> {
 
     /// Records that this node has won an election. A built-in protocol with a timer `election` must call it.
     pub(crate) fn witness_election(&mut self) {
-        self.witness(u16::MAX);
+        self.witness(EVERY_INVARIANT);
     }
 
     /// Records a limit of the simulator if it is reached, and returns whether it is.

@@ -36,7 +36,9 @@ use crate::model::view::{Field, Formula, MessageLabel, Meter, NodeView, WholeLog
 pub use crate::protocol::choice::ChoiceMade;
 pub use crate::protocol::cluster::Cluster;
 pub use crate::protocol::context::Context;
-pub(crate) use crate::protocol::context::{Chance, Effects, Surroundings, TimerChange};
+pub(crate) use crate::protocol::context::{
+    Chance, EVERY_INVARIANT, Effects, Surroundings, TimerChange,
+};
 pub use crate::protocol::definition::{Definition, Fault, Name, Source};
 use crate::protocol::observation::{LocalState, Observation};
 pub use crate::protocol::sheet_macros::{

@@ -13,7 +13,7 @@ pub(super) struct NextTimers {
     places: Vec<Due>,
 }
 
-/// For a node of which no timer runs.
+/// For a node of which no timer runs. It sorts after every timer.
 const NEVER: Due = (u64::MAX, NodeId(u16::MAX), TimerId(u8::MAX));
 
 impl NextTimers {

@@ -190,12 +190,12 @@ def timeout_t():\n  my.n += 1\n  on_start()\ndef always_so(nodes): return nodes[
             .contains("timers=2. Declare them in budget(…) or with --budget")
     );
     // Source code that is no design keeps the plain default, and says so.
-    let older = source.replace("cluster(nodes=1, may_crash=[])", "");
-    let older = older.replace("nodes[0].n < 10 ** 9", "all(a.n < $ for a in nodes)");
+    let plain = source.replace("cluster(nodes=1, may_crash=[])", "");
+    let plain = plain.replace("nodes[0].n < 10 ** 9", "all(a.n < $ for a in nodes)");
     assert!(
-        statement(&older.replace('$', "9999"), "").contains("These default bounds cut off runs")
+        statement(&plain.replace('$', "9999"), "").contains("These default bounds cut off runs")
     );
-    verdicts(&older, &[("9999", "holds"), ("3", "violated")]);
+    verdicts(&plain, &[("9999", "holds"), ("3", "violated")]);
 }
 
 #[test]

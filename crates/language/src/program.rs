@@ -45,7 +45,7 @@ const BYTE_NAMES_MAX: usize = 255;
 
 /// The kind of a record that is a node; messages have the numbers after it.
 pub(crate) const NODE: u16 = 0;
-/// A field that a kind of record lacks.
+/// A field that a kind of record lacks. An `Option` would double the table of fields.
 pub(crate) const ABSENT: u16 = u16::MAX;
 
 /// A protocol as its text says it.

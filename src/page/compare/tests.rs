@@ -55,7 +55,7 @@ pub fn opened(figure: &Compared, side: usize, ms: u64) -> World {
 }
 
 #[test]
-fn a_released_name_opens_its_protocols_and_its_kinds_of_fault() {
+fn a_name_in_a_stored_link_opens_its_protocols_and_its_kinds_of_fault() {
     let found = QUESTIONS.map(|(id, _)| {
         let figure = after(&format!("compare.html?lang=zh&ready={id}"), &[]);
         let kinds: Vec<&str> = figure.faults.iter().map(|fault| &*fault.kind).collect();

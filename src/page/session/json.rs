@@ -225,7 +225,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_action_has_the_fields_of_its_kind_in_the_released_order() {
+    fn an_action_has_the_fields_of_its_kind() {
         let source = "protocol raft\nnodes 3\npace by-hand\ntimeout n1 election\ndrop n1->n3\n\
                       invoke A put x 1 to n2\ndeliver A->n2\nwait 5\n";
         let session = Session::from_text(source).unwrap();

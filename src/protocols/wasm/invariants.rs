@@ -5,7 +5,7 @@ use guest::Invariant as Declared;
 use super::state::{Node, Records};
 use super::{Wasm, raft_mapping};
 use crate::model::ids::NodeId;
-use crate::protocol::{Cluster, Invariant};
+use crate::protocol::{Cluster, EVERY_INVARIANT, Invariant};
 use crate::protocols::raft;
 use stdx::sorted_map::SortedMap;
 use stdx::{Phrase, phrase};
@@ -47,7 +47,7 @@ pub fn listed(declared: &[Declared]) -> Result<Vec<Invariant>, Phrase> {
 /// A bit for each invariant of which this node has reported a fact.
 pub fn witnessed(node: &Node) -> u16 {
     if node.disk.raft().is_some_and(|it| it.is_leader() && it.disk.log.last_index() > 0) {
-        return u16::MAX;
+        return EVERY_INVARIANT;
     }
     let bit = |invariant: Invariant, facts: &Records| match facts.iter().len() {
         0 => 0,

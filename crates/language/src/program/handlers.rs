@@ -144,10 +144,11 @@ impl Program {
             .chain(&self.constraints)
     }
 
-    /// The first release gives the running nodes to the one input of a property, whatever its name. That
-    /// stays so in a source that uses nothing newer, except for `messages` of which no node's field is read.
+    /// Stored links and files carry sources in which the one input of a property is the running nodes,
+    /// whatever its name. So it is in a source that uses nothing of designs, except for `messages` of which
+    /// no node's field is read.
     pub(super) fn settle_inputs(&mut self, is_extended: bool) {
-        let is_released = !is_extended
+        let takes_nodes = !is_extended
             && !self.design.is_declared
             && self.properties().all(|it| match it.given[..] {
                 [Input::Messages] => {
@@ -165,7 +166,7 @@ impl Program {
             self.invariants.iter_mut().chain(&mut self.goals).chain(&mut self.design.sometimes);
         for (property, detects_failures) in properties.chain(&mut self.constraints).zip(detecting) {
             property.detects_failures = detects_failures;
-            if is_released {
+            if takes_nodes {
                 property.given = vec![Input::Nodes];
             }
             self.design.is_declared |= property.given != [Input::Nodes];

@@ -50,7 +50,10 @@ fn a_second_vote_opens_at_the_rule_that_is_off() {
         json!([[false, "n1 ≠ None", null], [false, "n1 ≠ n2", null], [true, null, rule]]);
     assert_eq!(Value::from_iter(conditions), expected);
     assert_eq!(json!(view.rules), json!([rule]));
-    assert_eq!(json!(view.changes), json!([{"name": "voted_for", "old": "n1", "new": "n2"}]));
+    assert_eq!(
+        json!(view.changes),
+        json!([{"name": "voted_for", "label": "voted_for", "old": "n1", "new": "n2"}])
+    );
     let expected =
         json!([["set-timer", "election", "150–300 ms"], ["send", "Vote(1, True)", "n2"]]);
     assert_eq!(effects(&view), expected);
@@ -91,7 +94,7 @@ fn starts_actions_restarts_and_failures_have_traces() {
     assert!(crash.traces.is_empty() && crash.focus.is_none());
     assert_eq!(
         json!(focused(&restart).changes),
-        json!([{"name": "starts", "old": "1", "new": "2"}])
+        json!([{"name": "starts", "label": "starts", "old": "1", "new": "2"}])
     );
     assert_eq!(focused(&fail).error.as_ref().map(stdx::Phrase::as_str), Some("too many"));
     assert!(fail.changes.is_empty() && fail.effects.is_empty());
@@ -189,7 +192,7 @@ fn a_built_in_protocol_has_rules_changes_and_messages() {
     assert_eq!(json!(standing.rules), json!([{"id": "election-needs-majority", "on": true}]));
     assert_eq!(
         json!(standing.changes[1]),
-        json!({"name": "voted for", "old": "nobody", "new": "n1"})
+        json!({"name": "voted for", "label": "voted for", "old": "nobody", "new": "n1"})
     );
     assert_eq!(effects(&standing)[0], json!(["send", "vote T1?", "n2"]));
 }
