@@ -57,6 +57,6 @@ test("a run that reaches a bound says so in the page's language", async () => {
   await page.goto(`${server.address}?lang=zh#${SLOW}`);
   const toast = page.getByText("运行提前结束");
   await toast.waitFor({ timeout: 120_000 });
-  assert.doesNotMatch(await toast.innerText(), /[a-z]{3}/);
+  assert.match(await toast.innerText(), /至多 \d+ 个单位的计算量/);
   await page.close();
 });

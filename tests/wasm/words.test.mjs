@@ -190,6 +190,8 @@ test("every sentence of every sheet stands in a table as a whole, and every id h
       const sheet = playground.sheet();
       for (const method of ["sheet", "about"]) {
         for (const { english: words } of textsIn(playground, [method])) {
+          // The network's conditions are put together from parts, and are no sentence.
+          if (words === playground.about().network) continue;
           if (words) heard.add(words);
           if (words && !(words in own.words) && !(words in common.words) && !isCitation(words))
             missing.add(`${protocol}: ${words}`);
