@@ -2376,7 +2376,8 @@ atMs: number,
  */
 why: string,
 /**
- * If `why` ends with the values of variables: its beginning, and those values as the source writes them.
+ * If `why` ends with the values of variables: its beginning, and those values as the source
+ * writes them.
  */
 state: [string, string] | null,
 /**

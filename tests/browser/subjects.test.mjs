@@ -20,7 +20,7 @@ test("a run is chosen by its subject, and a person makes a node lie", async () =
     await page.getByRole("menuitem", { name }).click();
   }
   const text = await page.evaluate(() => probe.core.text());
-  assert.match(text, /\nbyzantine n3\nforge n3 n2 Relay\('retreat'\)\n/);
+  assert.match(text, /\ncorrupt n3\nforge n3 n2 Relay\('retreat'\)\n/);
   calm();
   await page.close();
 });

@@ -129,9 +129,9 @@ async function explore({ text, isGoal }, request, memory) {
   const story = word === "found" ? await told(explorer, text) : null;
   const grade = isGoal === undefined ? undefined : explorer.grade(isGoal);
   const why = grade === "undecided" ? await phrased(() => explorer.doubt(Boolean(isGoal))) : undefined;
-  const [conclusion, caveats, report] = await phrased(
-    () => /** @type {const} */ ([explorer.conclusion(isGoal), explorer.caveats(), explorer.report()]),
-  );
+  // A requirement's conclusion is not shown. It goes back to the core, which reads its texts as strings.
+  const conclusion = await (grade ? callCoreAsync : phrased)(() => explorer.conclusion(isGoal));
+  const [caveats, report] = await phrased(() => /** @type {const} */ ([explorer.caveats(), explorer.report()]));
   const hasDeadEnd = caveats.some(({ kind }) => kind === "dead-end");
   const deadEnd = hasDeadEnd ? await callCoreAsync(() => explorer.deadEndLink()) : undefined;
   scope.postMessage({ kind: "done", story, grade, why, conclusion, caveats, report, deadEnd });
