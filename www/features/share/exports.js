@@ -148,7 +148,7 @@ async function copyOf(app) {
   const { playground: copy, cut } = await replayed(app, make);
   if (cut !== null) {
     copy.free();
-    throw new Error(cut || app.t("share.stopped"));
+    throw new Error(cut ? app.translated(cut) : app.t("share.stopped"));
   }
   copy.translator = playground.translator;
   copy.seek(0, index);
