@@ -190,3 +190,21 @@ test("an error quotes its input, and a verdict its history", async () => {
   judging.free();
   assert.match(why, /\p{Script=Han} term/u);
 });
+
+test("the words that an error offers to type are not translated", async () => {
+  const translator = await translatorFor("raft");
+  for (const [line, ...choices] of [
+    ["crsh n1", "site", "heal", "rule"],
+    ["set foo 1", "heartbeat"],
+    ["workload foo", "log"],
+    ["expect foo", "refused"],
+  ]) {
+    const offersThem = ({ phrase }) => {
+      const said = translator.translated(phrase);
+      assert.match(said, /应为/);
+      for (const choice of choices) assert.ok(said.split(/[^a-z-]+/).includes(choice), `${choice}: ${said}`);
+      return true;
+    };
+    assert.throws(() => Playground.fromText(`protocol raft\n${line}\n`), offersThem);
+  }
+});
