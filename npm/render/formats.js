@@ -1,6 +1,7 @@
 // Turns a figure into the contents of files.
 
 import { roundingNotes } from "../../www/core/rounding.js";
+import { inEnglish } from "../../www/i18n/phrase.js";
 import { svgDocument } from "../../www/drawing/backends/svg.js";
 import { estimatedText } from "../../www/drawing/font-metrics.js";
 import { altText } from "../../www/drawing/framing.js";
@@ -44,7 +45,7 @@ export async function draw(subject, options, { measurer, encode, followReader })
     look.theme === "auto" && followReader ? followReader(String(file)) : file;
   const figure = await openFigure(subject, { ...look, width, measurer, isOpening });
   try {
-    if (subject.kind === "text") (await roundingNotes(subject.value)).forEach(warn);
+    if (subject.kind === "text") (await roundingNotes(subject.value)).map(inEnglish).forEach(warn);
     const address = isDocument ? await figure.address() : "";
     if (animate) {
       const { svg, ...about } = await figure.animation(colours);
