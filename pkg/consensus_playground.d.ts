@@ -39,9 +39,13 @@ export type About = {
      */
     openAt: number,
     /**
-     * The conditions of the network.
+     * The conditions of the network, as the scenario writes them.
      */
     network: string,
+    /**
+     * The same in words.
+     */
+    networkText: string,
     /**
      * The workload of clients that ask by themselves, as the scenario writes it.
      */
@@ -85,11 +89,6 @@ export type After = {
      */
     violated: Array<string>,
 };
-
-/**
- * The placement of a figure's tiles.
- */
-export type Arrangement = "circle" | "rows" | "tiers" | "line" | "panel" | "lanes" | "versions";
 
 /**
  * A message.
@@ -247,6 +246,18 @@ export type BandsOperation = {
      * True for a stale read after the partition has healed, by a client that had one before.
      */
     isStillStale: boolean,
+    /**
+     * The node that answered. Only a comparison fills this field and the following ones.
+     */
+    replica: number | null,
+    /**
+     * True for a refusal or an abort.
+     */
+    isRefusal: boolean, gaveUpMs: number | null,
+    /**
+     * True if it waits for the end of the faults.
+     */
+    awaitsEnd: boolean,
 };
 
 /**
@@ -334,28 +345,6 @@ export type BudgetLevel = {
 };
 
 /**
- * A node's card.
- */
-export type Card = {
-    /**
-     * Its activity: `leads`, `voted for n5`. Empty where its role says as much.
-     */
-    activity: string,
-    /**
-     * The answers that it counts, where it counts some.
-     */
-    tally: Tally | null,
-    /**
-     * The end of its log, or its copy of the data. Values side by side under one key have one index.
-     */
-    cells: Array<LogCell>,
-    /**
-     * The number of cells that are left out.
-     */
-    skipped: number,
-};
-
-/**
  * One limit of a verdict.
  */
 export type Caveat = {
@@ -366,7 +355,7 @@ export type Caveat = {
     /**
      * A sentence.
      */
-    text: string,
+    text: Phrase,
     /**
      * True if something declared was not checked, so that finding nothing is no pass.
      */
@@ -501,7 +490,15 @@ export type ClientFrame = {
 /**
  * A field with another value, which is empty where the field does not exist.
  */
-export type CodeChange = { name: string, old: string, new: string,
+export type CodeChange = {
+    /**
+     * As the page asks for the step that changed it.
+     */
+    name: string,
+    /**
+     * The name as it is shown.
+     */
+    label: string, old: string, new: string,
 };
 
 /**
@@ -519,6 +516,20 @@ export type CodeEffect = { kind: "send" | "broadcast" | "reply" | "redirect"
  * The receiver, the timer's duration, or the options.
  */
 detail: string | null,
+};
+
+/**
+ * A field of the node after the step.
+ */
+export type CodeField = {
+    /**
+     * As the page asks for the step that changed it.
+     */
+    name: string,
+    /**
+     * The name as it is shown.
+     */
+    label: string, value: string,
 };
 
 /**
@@ -585,7 +596,7 @@ traces: Array<CodeTrace>, focus: CodeFocus | null,
 /**
  * The node that acted.
  */
-node: number | null, rules: Array<CodeRule>, changes: Array<CodeChange>, fields: Array<Field>, effects: Array<CodeEffect>,
+node: number | null, rules: Array<CodeRule>, changes: Array<CodeChange>, fields: Array<CodeField>, effects: Array<CodeEffect>,
 };
 
 /**
@@ -734,7 +745,7 @@ export type ExplorationView = {
      */
     tableBytes: number,
     /**
-     * The transitions that were left out, in the order of [`PRUNED`].
+     * The transitions that were left out, in the order of the fields of [`Pruned`](crate::explore::Pruned).
      */
     pruned: Array<number>,
     /**
@@ -761,7 +772,7 @@ export type ExplorationView = {
     /**
      * Why it is false, or what goal was reached; nothing where nothing was found.
      */
-    why: string | null,
+    why: Phrase | null,
 };
 
 /**
@@ -776,71 +787,6 @@ export type Field = {
      * The value in words.
      */
     value: string,
-};
-
-/**
- * The figure of a cluster at one step. Without tiles, the page draws the nodes' cards on a circle.
- */
-export type Figure = {
-    /**
-     * The placement of the tiles.
-     */
-    arrangement: Arrangement,
-    /**
-     * The names of the tiers, from the top; a name may be empty.
-     */
-    tiers: Array<string>,
-    /**
-     * One tile for each node in order, then further tiles of nodes that stand in a second tier.
-     */
-    tiles: Array<Tile>,
-    /**
-     * The parts that belong to no single node: groups, marks, a track, a race.
-     */
-    parts: Array<Part>,
-    /**
-     * For each kind of message, the tiers of its sender and its receiver, where nodes stand in several;
-     * then the number of its step, where the steps are numbered.
-     */
-    routes: Array<Array<number>>,
-    /**
-     * Arrows from the endpoint `at` to the endpoint `to`, the weightiest first; `colour` is the kind of
-     * message. One from a client to itself is a remark on its last answer, and an `Open` or `Missing` one
-     * between nodes is the label of such a message in flight; the latter is grey.
-     */
-    arrows: Array<Cell>,
-    /**
-     * For each client, its latest operation in plainer words than its arguments in a row; or else empty.
-     */
-    requests: Array<string>,
-    /**
-     * The kinds of message that are beside the point at this step. They are drawn small, without labels.
-     */
-    background: Array<number>,
-    /**
-     * The clients that are beside the point at this step. They are shown as unused ones are.
-     */
-    bystanders: Array<number>,
-    /**
-     * The Byzantine nodes.
-     */
-    byzantine: Array<number>,
-    /**
-     * The present state in a sentence. It follows the caption of a user's action, and screen readers get it.
-     */
-    summary: string,
-    /**
-     * True if the stage needs the row of a design: for actions, choices, output or a loop.
-     */
-    isDesign: boolean,
-    /**
-     * True if the source has declarations, by which it can be checked without options.
-     */
-    isDeclared: boolean,
-    /**
-     * For each command of a source `action`, `plain` if it takes no argument, or else `about`.
-     */
-    commands: Array<string>,
 };
 
 /**
@@ -868,6 +814,10 @@ export type Formula = {
      * they can be: those that still meet are the nodes that carry the knowledge over.
      */
     quorums: Array<Quorum>,
+    /**
+     * The number of nodes from which those quorums are taken; zero without quorums.
+     */
+    voters: number,
 };
 
 /**
@@ -907,7 +857,7 @@ export type HistoryFiles = {
     /**
      * Sentences on the runs and files that are left out.
      */
-    omitted: Array<string>,
+    omitted: Array<Phrase>,
 };
 
 /**
@@ -1129,7 +1079,7 @@ export type LaneMark = {
 /**
  * The kinds of mark.
  */
-export type LaneMarkKind = "stamp" | "vector" | "span" | "fault" | "cut" | "tally" | "heap" | "sum";
+export type LaneMarkKind = "stamp" | "vector" | "span" | "band" | "fault" | "cut" | "tally" | "heap" | "sum";
 
 /**
  * The steps of a run that a diagram shows together.
@@ -1240,10 +1190,6 @@ export type LastView = {
      */
     refused: string | null,
     /**
-     * The reason with its template, for other languages.
-     */
-    said: Phrase | null,
-    /**
      * The messages sent.
      */
     sent: Array<number>,
@@ -1251,46 +1197,6 @@ export type LastView = {
      * The invariants that became false.
      */
     violated: Array<string>,
-};
-
-/**
- * The steps during which one node leads in one period. Of several leaders that of the latest period counts.
- */
-export type LeaderSpan = {
-    /**
-     * The node's name.
-     */
-    node: string,
-    /**
-     * Its activity (`leads`) if that is the same throughout, else its role (`coordinator`).
-     */
-    role: string,
-    /**
-     * The term, ballot or view.
-     */
-    period: number,
-    /**
-     * The first step.
-     */
-    from: number,
-    /**
-     * The last step.
-     */
-    to: number,
-};
-
-/**
- * The leaders that are known so far.
- */
-export type LeaderSpans = {
-    /**
-     * The spans, in order.
-     */
-    spans: Array<LeaderSpan>,
-    /**
-     * False if another call will find more.
-     */
-    isComplete: boolean,
 };
 
 /**
@@ -1463,6 +1369,20 @@ export type Name = {
 };
 
 /**
+ * The entry or value of a node's latest period.
+ */
+export type Newest = {
+    /**
+     * Its text.
+     */
+    text: string,
+    /**
+     * The term, ballot or view in which it was made.
+     */
+    period: number,
+};
+
+/**
  * The next action.
  */
 export type NextView = {
@@ -1517,9 +1437,9 @@ export type NodeFrame = {
      */
     view: NodeView,
     /**
-     * Its card.
+     * What it shows as a dot, in a cluster that is too large for tiles.
      */
-    card: Card,
+    newest: Newest | null,
 };
 
 /**
@@ -1680,57 +1600,9 @@ export type OperationView = {
 export type Pace = "by-time" | "by-hand" | "at-random";
 
 /**
- * A list of cells, and how it is drawn.
+ * A phrase with its parts, which the page translates where it shows it.
  */
-export type Part = {
-    /**
-     * How it is drawn.
-     */
-    kind: PartKind,
-    /**
-     * Its name.
-     */
-    name: string,
-    /**
-     * A second line or a remark.
-     */
-    note: string,
-    /**
-     * The number that its kind needs.
-     */
-    size: number,
-    /**
-     * The state of the whole part.
-     */
-    state: CellState,
-    /**
-     * Its cells.
-     */
-    cells: Array<Cell>,
-};
-
-/**
- * The kinds of part.
- */
-export type PartKind = "log" | "arcs" | "table" | "tally" | "track" | "group" | "mark" | "race" | "order" | "ring" | "keys" | "matrix";
-
-/**
- * A sentence or word, or something that is written the same in every language.
- */
-export type Phrase = string | {
-    /**
-     * The English sentence with numbered holes.
-     */
-    template: string,
-    /**
-     * The values in the holes, by their numbers.
-     */
-    values: Array<Phrase>,
-    /**
-     * The key of the translation, if a count of one made `template` singular.
-     */
-    plural?: string,
-};
+export type Phrase = string | { english: string };
 
 /**
  * A rule that would have kept a promise.
@@ -2063,10 +1935,6 @@ export type SearchOptions = {
      * The reductions.
      */
     reductions: Array<string>,
-    /**
-     * Those of them that are off when nothing is said.
-     */
-    unusual: Array<string>,
 };
 
 /**
@@ -2102,11 +1970,11 @@ export type SearchReport = {
     /**
      * The model that was searched, in sentences.
      */
-    assumptions: Array<string>,
+    assumptions: Array<Phrase>,
     /**
      * What lay outside it, in sentences.
      */
-    notTried: Array<string>,
+    notTried: Array<Phrase>,
     /**
      * The kinds of event in the budget, each with its number.
      */
@@ -2118,7 +1986,7 @@ export type SearchReport = {
     /**
      * The sentences above that restate those two, for a reader who shows them in another way.
      */
-    budgetSentences: Array<string>,
+    budgetSentences: Array<Phrase>,
     /**
      * The handlers of source code, by line.
      */
@@ -2384,7 +2252,7 @@ export type Story = {
     /**
      * Its actions, each as a line of the scenario.
      */
-    lines: Array<string>,
+    lines: Array<Phrase>,
 };
 
 /**
@@ -2412,20 +2280,6 @@ export type Survey = {
 };
 
 /**
- * Answers, counted.
- */
-export type Tally = {
-    /**
-     * Those it has.
-     */
-    count: number,
-    /**
-     * Those it needs.
-     */
-    needed: number,
-};
-
-/**
  * The content of an item.
  */
 export type Task = { "lesson": Lesson } | { "challenge": Challenge } | { "exercise": Exercise };
@@ -2445,50 +2299,7 @@ export type TextProblem = {
     /**
      * The problem and its remedy.
      */
-    message: string,
-};
-
-/**
- * A node in a figure.
- */
-export type Tile = {
-    /**
-     * The node.
-     */
-    node: number,
-    /**
-     * Its tier. Between rows, 1 marks a hub: a node that talks to all others, as a leader does.
-     */
-    tier: number,
-    /**
-     * The words below its name; `None` for the activity on the node's card. A node that stands in
-     * several tiers may have none in one; if its parts are empty there too, the tile is drawn small.
-     */
-    status: string | null,
-    /**
-     * The label in its corner, such as `ballot 11`; `None` for the node's period, empty for none.
-     */
-    chip: string | null,
-    /**
-     * That label in more words, for a card that has the room; or else empty.
-     */
-    longChip: string,
-    /**
-     * The period whose colour that label has. So has its lane, or the head of its row if it has no label.
-     */
-    colour: number,
-    /**
-     * True if it is drawn as the leader; `None` to go by the shape of the node's role.
-     */
-    leads: boolean | null,
-    /**
-     * The text in which the user can type now.
-     */
-    editor: string | null,
-    /**
-     * Its parts, from the top. Their kinds and sizes stay the same through a run, so that nodes do not move.
-     */
-    parts: Array<Part>,
+    message: Phrase,
 };
 
 /**
@@ -2533,28 +2344,6 @@ export type TimerKind = {
 export type Tone = "append" | "vote" | "client" | "control";
 
 /**
- * The cost of a partition.
- */
-export type TradeoffView = {
-    /**
-     * Requests that were due during the split, equally many for each client.
-     */
-    asked: number,
-    /**
-     * Those that succeeded before their client's next request was due.
-     */
-    answered: number,
-    /**
-     * Reads answered during the split.
-     */
-    reads: number,
-    /**
-     * Those that saw every write acknowledged before them.
-     */
-    fresh: number,
-};
-
-/**
  * A schedule, ready to be drawn. A column is a step, or a whole statement of SQL, counted from 1.
  */
 export type VersionsView = { titles: Array<string>, keys: Array<string>, steps: Array<DrawnStep>,
@@ -2589,27 +2378,14 @@ export type ViolationView = {
      */
     why: string,
     /**
-     * The reason with its template, for other languages.
+     * If `why` ends with the values of variables: its beginning, and those values as the source
+     * writes them.
      */
-    said: Phrase,
-};
-
-/**
- * A step in a picture.
- */
-export type WhyColumn = {
+    state: [string, string] | null,
     /**
-     * The step.
+     * The source code's own account of the violation, after the blamed nodes unless it begins with one.
      */
-    step: number,
-    /**
-     * Its position.
-     */
-    x: number,
-    /**
-     * What happens in it, in English.
-     */
-    text: string,
+    account: Array<string>,
 };
 
 /**
@@ -2641,7 +2417,7 @@ export type WhyEscape = {
     /**
      * What is different, in a sentence or two.
      */
-    summary: string,
+    summary: Phrase,
     /**
      * The whole run as a scenario.
      */
@@ -2667,7 +2443,7 @@ export type WhyJump = {
     /**
      * What happens in it.
      */
-    text: string,
+    text: Phrase,
 };
 
 /**
@@ -2685,29 +2461,7 @@ export type WhyMissingRule = {
     /**
      * Its statement.
      */
-    text: string,
-};
-
-/**
- * A picture with the steps that can be selected in it.
- */
-export type WhyPicture = {
-    /**
-     * An `svg` element.
-     */
-    markup: string,
-    /**
-     * The top of the chart.
-     */
-    top: number,
-    /**
-     * The bottom of the lanes.
-     */
-    bottom: number,
-    /**
-     * All steps of a short run, and some of a long one.
-     */
-    columns: Array<WhyColumn>,
+    text: Phrase,
 };
 
 /**
@@ -2752,19 +2506,19 @@ export type WhyRun = {
     /**
      * Why the property is false there.
      */
-    reason: string,
+    reason: Phrase,
     /**
      * The result in a sentence or two.
      */
-    summary: string,
+    summary: Phrase,
     /**
      * The size of the sample: "400 random futures a step".
      */
-    sample: string,
+    sample: Phrase,
     /**
      * What may happen in a future, and how long it is.
      */
-    faultModel: string,
+    faultModel: Phrase,
     /**
      * The steps that were sampled, in order: all of a short run, some of a long one.
      */
@@ -2792,7 +2546,7 @@ export type WhyRun = {
     /**
      * What may happen in the search for those.
      */
-    searchModel: string,
+    searchModel: Phrase,
     /**
      * The rules that were off, each at the step where it would have decided.
      */
@@ -2855,7 +2609,7 @@ export type AnomalyView = {
     /**
      * The anomaly's name, such as `G-single`.
      */
-    name: string,
+    name: Phrase,
     /**
      * A more specific name for the anomaly, such as `write skew`, if it has one.
      */
@@ -2887,7 +2641,7 @@ export type CycleView = {
      * The translatable strings in the markup. Each is the content of an element with the attribute
      * `data-say`.
      */
-    texts: Array<string>,
+    texts: Array<Phrase>,
 };
 
 /**
@@ -2913,7 +2667,7 @@ export type DependencyView = {
     /**
      * The reason why this transaction must precede the next one in the cycle.
      */
-    why: string,
+    why: Phrase,
     /**
      * The kind of the dependency that leads to the next transaction, such as `anti-dependency`.
      */
@@ -3148,6 +2902,11 @@ export type Overview = {
 };
 
 /**
+ * A phrase with its parts, which the page translates where it shows it.
+ */
+export type Phrase = string | { english: string };
+
+/**
  * A history's timeline as serialisable data. Lengths are in pixels.
  */
 export type PictureView = {
@@ -3237,7 +2996,7 @@ export type VerdictView = {
      * The explanation of a violation or an inconclusive check. For a pass, remarks on input that was
      * not checked.
      */
-    why: string,
+    why: Phrase,
     /**
      * The operations that together prove the violation, in call order.
      */
@@ -3272,10 +3031,10 @@ export type VerdictView = {
 
 export type Conclusion = {
     verdict: "holds" | "violated" | "inconclusive";
-    summary: string;
+    summary: Phrase;
     checked: number;
-    reasons: { kind: string; text: string }[];
-    omitted?: { kind: string; text: string }[];
+    reasons: { kind: string; text: Phrase }[];
+    omitted?: { kind: string; text: Phrase }[];
 };
 
 
@@ -3402,6 +3161,11 @@ export class Playground {
      */
     after(word: string, about: number, timer: number, operation?: string | null): After;
     /**
+     * Chooses between phrases and English strings for the texts in all later answers. Returns the
+     * former choice.
+     */
+    static answerInPhrases(as_phrases: boolean): boolean;
+    /**
      * True if nothing is recorded ahead.
      */
     atEnd(): boolean;
@@ -3513,21 +3277,9 @@ export class Playground {
      */
     figureFailure(from: number, to: number): TextProblem | null;
     /**
-     * The protocol's figure of the present step.
-     */
-    figure(): Figure;
-    /**
      * The run as 16 hexadecimal digits.
      */
     fingerprint(): string;
-    /**
-     * The text of this scenario for another protocol, as the other run of a comparison.
-     */
-    forComparison(id: string): string;
-    /**
-     * The text of the same scenario for another protocol.
-     */
-    forProtocol(id: string): string;
     /**
      * The arithmetic that safety rests on.
      */
@@ -3552,10 +3304,6 @@ export class Playground {
      * The history up to the present moment, as lines of JSON.
      */
     history(): string;
-    /**
-     * The known counterexamples, by rule of the protocol.
-     */
-    hunts(): Hunt[];
     /**
      * A node now and before the last action; with `in_words`, a source's values are worded for a reader.
      */
@@ -3594,10 +3342,6 @@ export class Playground {
      */
     last(): LastView;
     /**
-     * The leaders of the present branch up to a step. Call it again until the answer is complete.
-     */
-    leaderSpans(until: number): LeaderSpans;
-    /**
      * The messages that a liar can make now, one a line; undefined for an honest node.
      */
     lies(node: number): string | undefined;
@@ -3610,7 +3354,7 @@ export class Playground {
      */
     link(whole: boolean): string;
     /**
-     * The English notes of the Mermaid diagram, for a caller that translates them.
+     * The notes of the Mermaid diagram, for a caller that translates them.
      */
     mermaidNotes(): string[];
     /**
@@ -3755,10 +3499,6 @@ export class Playground {
      */
     setInterventions(moments: Uint32Array | number[]): void;
     /**
-     * Replaces the note at a moment; two empty texts delete it. Texts and links contain it.
-     */
-    setNote(branch: number, index: number, en: string, zh: string): void;
-    /**
      * Tells where the page's clock stands between two actions.
      */
     setNow(ms: number): void;
@@ -3795,17 +3535,9 @@ export class Playground {
      */
     text(): string;
     /**
-     * The cost of cutting the first `cut` nodes off.
-     */
-    tradeoff(cut: number): TradeoffView;
-    /**
      * Actions of the present branch, a line each.
      */
     transcript(from: number, to: number): string[];
-    /**
-     * The recorded action that comes next, in one line.
-     */
-    upcoming(): string;
     /**
      * The schedule of transactions that the source shows, with the history checker's verdict at each level.
      */
@@ -4049,11 +3781,6 @@ export function transcriptOf(text: string): string;
  */
 export function whyAnswer(fields: string, text: string): any;
 
-/**
- * The template of a text that the core has said, followed by its values; empty if it has none.
- */
-export function wordingOf(english: string): string[];
-
 export type InitInput = RequestInfo | URL | Response | BufferSource | WebAssembly.Module;
 
 export interface InitOutput {
@@ -4077,7 +3804,7 @@ export interface InitOutput {
     readonly explorer_caveats: (a: number) => [number, number, number];
     readonly explorer_conclusion: (a: number, b: number) => [number, number, number];
     readonly explorer_deadEndLink: (a: number) => [number, number];
-    readonly explorer_doubt: (a: number, b: number) => [number, number];
+    readonly explorer_doubt: (a: number, b: number) => [number, number, number];
     readonly explorer_fromText: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly explorer_grade: (a: number, b: number) => [number, number, number];
     readonly explorer_isRandomised: (a: number) => number;
@@ -4108,7 +3835,7 @@ export interface InitOutput {
     readonly playground_act: (a: number, b: any) => [number, number];
     readonly playground_after: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number, number];
     readonly playground_anomalyRow: (a: number, b: number) => [number, number, number];
-    readonly playground_answerInPhrases: (a: number) => void;
+    readonly playground_answerInPhrases: (a: number) => number;
     readonly playground_atEnd: (a: number) => number;
     readonly playground_beginLink: (a: number, b: number) => [number, number, number];
     readonly playground_beginRewriting: (a: number, b: number, c: number) => [number, number, number];
@@ -4133,15 +3860,12 @@ export interface InitOutput {
     readonly playground_design: (a: number) => [number, number, number];
     readonly playground_diagram: (a: number, b: number, c: number, d: number) => any;
     readonly playground_divergence: (a: number) => [number, number, number];
-    readonly playground_doubt: (a: number) => [number, number];
+    readonly playground_doubt: (a: number) => [number, number, number];
     readonly playground_edit: (a: number, b: number, c: number, d: number, e: number) => [number, number];
     readonly playground_endHere: (a: number) => [number, number];
     readonly playground_expectations: (a: number, b: number) => [number, number, number];
-    readonly playground_figure: (a: number) => [number, number, number];
     readonly playground_figureFailure: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_fingerprint: (a: number) => [number, number];
-    readonly playground_forComparison: (a: number, b: number, c: number) => [number, number, number, number];
-    readonly playground_forProtocol: (a: number, b: number, c: number) => [number, number, number, number];
     readonly playground_formulas: (a: number) => [number, number, number];
     readonly playground_forward: (a: number) => number;
     readonly playground_fromLink: (a: number, b: number) => [number, number, number];
@@ -4149,7 +3873,6 @@ export interface InitOutput {
     readonly playground_fromText: (a: number, b: number) => [number, number, number];
     readonly playground_hasPlay: (a: number) => number;
     readonly playground_history: (a: number) => [number, number, number, number];
-    readonly playground_hunts: (a: number) => [number, number, number];
     readonly playground_inspect: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_invariantsConclusion: (a: number) => [number, number, number];
     readonly playground_isLate: (a: number, b: number, c: number, d: number) => [number, number, number];
@@ -4162,10 +3885,9 @@ export interface InitOutput {
     readonly playground_lasso: (a: number) => [number, number, number];
     readonly playground_last: (a: number) => [number, number, number];
     readonly playground_lastSignificant: (a: number, b: number, c: number) => [number, number, number];
-    readonly playground_leaderSpans: (a: number, b: number) => [number, number, number];
     readonly playground_levelRow: (a: number, b: number) => [number, number, number];
     readonly playground_lies: (a: number, b: number) => [number, number, number, number];
-    readonly playground_limit: (a: number) => [number, number];
+    readonly playground_limit: (a: number) => [number, number, number];
     readonly playground_link: (a: number, b: number) => [number, number, number, number];
     readonly playground_listedNotes: (a: number) => [number, number, number];
     readonly playground_makeMove: (a: number, b: number, c: number) => [number, number];
@@ -4217,7 +3939,6 @@ export interface InitOutput {
     readonly playground_sessions: (a: number) => [number, number, number];
     readonly playground_setContinuing: (a: number, b: number) => void;
     readonly playground_setInterventions: (a: number, b: number, c: number) => void;
-    readonly playground_setNote: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number];
     readonly playground_setNow: (a: number, b: number) => void;
     readonly playground_setPace: (a: number, b: number, c: number) => void;
     readonly playground_setTitle: (a: number, b: number, c: number, d: number, e: number) => [number, number];
@@ -4235,9 +3956,7 @@ export interface InitOutput {
     readonly playground_stop: (a: number) => void;
     readonly playground_text: (a: number) => [number, number];
     readonly playground_titleStep: (a: number) => number;
-    readonly playground_tradeoff: (a: number, b: number) => [number, number, number];
     readonly playground_transcript: (a: number, b: number, c: number) => [number, number, number];
-    readonly playground_upcoming: (a: number) => [number, number];
     readonly playground_versions: (a: number) => [number, number, number];
     readonly playground_withSetup: (a: number, b: number, c: number, d: number, e: number) => [number, number, number, number];
     readonly playground_writeNote: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number];
@@ -4249,7 +3968,7 @@ export interface InitOutput {
     readonly renderName: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly repairedAddress: (a: number, b: number) => [number, number];
     readonly requirementRequest: (a: number, b: number, c: number) => [number, number, number, number];
-    readonly roundingNotes: (a: number, b: number) => [number, number];
+    readonly roundingNotes: (a: number, b: number) => [number, number, number];
     readonly routeOf: (a: number, b: number, c: number, d: number) => [number, number, number, number];
     readonly shippedText: (a: number, b: number) => [number, number, number, number];
     readonly shortenLink: (a: number, b: number) => [number, number, number, number];
@@ -4263,7 +3982,6 @@ export interface InitOutput {
     readonly transcriptOf: (a: number, b: number) => [number, number, number, number];
     readonly trialsOf: (a: number, b: number, c: number) => [number, number, number, number];
     readonly whyAnswer: (a: number, b: number, c: number, d: number) => [number, number, number];
-    readonly wordingOf: (a: number, b: number) => [number, number];
     readonly __wbindgen_malloc: (a: number, b: number) => number;
     readonly __wbindgen_realloc: (a: number, b: number, c: number, d: number) => number;
     readonly __wbindgen_free: (a: number, b: number, c: number) => void;

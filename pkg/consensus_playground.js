@@ -111,12 +111,10 @@ export class Explorer {
         let ret;
         __wbg_call_guard();
         ret = wasm.explorer_doubt(this.__wbg_ptr, is_goal);
-        let v1;
-        if (ret[0] !== 0) {
-            v1 = getStringFromWasm0(ret[0], ret[1]);
-            wasm.__wbindgen_free(ret[0], ret[1] * 1, 1);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
         }
-        return v1;
+        return takeFromExternrefTable0(ret[0]);
     }
     /**
      * A search from where the steps of a scenario end, for what the request's lines say.
@@ -592,12 +590,16 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * Chooses between phrases and English strings for the texts in all later answers.
+     * Chooses between phrases and English strings for the texts in all later answers. Returns the
+     * former choice.
      * @param {boolean} as_phrases
+     * @returns {boolean}
      */
     static answerInPhrases(as_phrases) {
+        let ret;
         __wbg_call_guard();
-        wasm.playground_answerInPhrases(as_phrases);
+        ret = wasm.playground_answerInPhrases(as_phrases);
+        return ret !== 0;
     }
     /**
      * True if nothing is recorded ahead.
@@ -1052,12 +1054,10 @@ export class Playground {
         let ret;
         __wbg_call_guard();
         ret = wasm.playground_doubt(this.__wbg_ptr);
-        let v1;
-        if (ret[0] !== 0) {
-            v1 = getStringFromWasm0(ret[0], ret[1]);
-            wasm.__wbindgen_free(ret[0], ret[1] * 1, 1);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
         }
-        return v1;
+        return takeFromExternrefTable0(ret[0]);
     }
     /**
      * Changes the text that a node shows as its `editor`. The caret counts characters, not UTF-16 units.
@@ -1130,22 +1130,6 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The protocol's figure of the present step.
-     * @returns {Figure}
-     */
-    figure() {
-        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
-            throw new Error('Invalid stale object from previous Wasm instance');
-        }
-        let ret;
-        __wbg_call_guard();
-        ret = wasm.playground_figure(this.__wbg_ptr);
-        if (ret[2]) {
-            throw takeFromExternrefTable0(ret[1]);
-        }
-        return takeFromExternrefTable0(ret[0]);
-    }
-    /**
      * The run as 16 hexadecimal digits.
      * @returns {string}
      */
@@ -1165,68 +1149,6 @@ export class Playground {
         } finally {
             __wbg_call_guard();
             wasm.__wbindgen_free(deferred1_0, deferred1_1, 1);
-        }
-    }
-    /**
-     * The text of this scenario for another protocol, as the other run of a comparison.
-     * @param {string} id
-     * @returns {string}
-     */
-    forComparison(id) {
-        let deferred3_0;
-        let deferred3_1;
-        try {
-            if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
-                throw new Error('Invalid stale object from previous Wasm instance');
-            }
-            const ptr0 = passStringToWasm0(id, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
-            const len0 = WASM_VECTOR_LEN;
-            let ret;
-            __wbg_call_guard();
-            ret = wasm.playground_forComparison(this.__wbg_ptr, ptr0, len0);
-            var ptr2 = ret[0];
-            var len2 = ret[1];
-            if (ret[3]) {
-                ptr2 = 0; len2 = 0;
-                throw takeFromExternrefTable0(ret[2]);
-            }
-            deferred3_0 = ptr2;
-            deferred3_1 = len2;
-            return getStringFromWasm0(ptr2, len2);
-        } finally {
-            __wbg_call_guard();
-            wasm.__wbindgen_free(deferred3_0, deferred3_1, 1);
-        }
-    }
-    /**
-     * The text of the same scenario for another protocol.
-     * @param {string} id
-     * @returns {string}
-     */
-    forProtocol(id) {
-        let deferred3_0;
-        let deferred3_1;
-        try {
-            if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
-                throw new Error('Invalid stale object from previous Wasm instance');
-            }
-            const ptr0 = passStringToWasm0(id, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
-            const len0 = WASM_VECTOR_LEN;
-            let ret;
-            __wbg_call_guard();
-            ret = wasm.playground_forProtocol(this.__wbg_ptr, ptr0, len0);
-            var ptr2 = ret[0];
-            var len2 = ret[1];
-            if (ret[3]) {
-                ptr2 = 0; len2 = 0;
-                throw takeFromExternrefTable0(ret[2]);
-            }
-            deferred3_0 = ptr2;
-            deferred3_1 = len2;
-            return getStringFromWasm0(ptr2, len2);
-        } finally {
-            __wbg_call_guard();
-            wasm.__wbindgen_free(deferred3_0, deferred3_1, 1);
         }
     }
     /**
@@ -1346,22 +1268,6 @@ export class Playground {
             __wbg_call_guard();
             wasm.__wbindgen_free(deferred2_0, deferred2_1, 1);
         }
-    }
-    /**
-     * The known counterexamples, by rule of the protocol.
-     * @returns {Hunt[]}
-     */
-    hunts() {
-        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
-            throw new Error('Invalid stale object from previous Wasm instance');
-        }
-        let ret;
-        __wbg_call_guard();
-        ret = wasm.playground_hunts(this.__wbg_ptr);
-        if (ret[2]) {
-            throw takeFromExternrefTable0(ret[1]);
-        }
-        return takeFromExternrefTable0(ret[0]);
     }
     /**
      * A node now and before the last action; with `in_words`, a source's values are worded for a reader.
@@ -1575,23 +1481,6 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The leaders of the present branch up to a step. Call it again until the answer is complete.
-     * @param {number} until
-     * @returns {LeaderSpans}
-     */
-    leaderSpans(until) {
-        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
-            throw new Error('Invalid stale object from previous Wasm instance');
-        }
-        let ret;
-        __wbg_call_guard();
-        ret = wasm.playground_leaderSpans(this.__wbg_ptr, until);
-        if (ret[2]) {
-            throw takeFromExternrefTable0(ret[1]);
-        }
-        return takeFromExternrefTable0(ret[0]);
-    }
-    /**
      * One level's row in the table of anomalies; null after the last. It is no part of the package's API.
      * @param {number} level
      * @returns {any}
@@ -1641,12 +1530,10 @@ export class Playground {
         let ret;
         __wbg_call_guard();
         ret = wasm.playground_limit(this.__wbg_ptr);
-        let v1;
-        if (ret[0] !== 0) {
-            v1 = getStringFromWasm0(ret[0], ret[1]);
-            wasm.__wbindgen_free(ret[0], ret[1] * 1, 1);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
         }
-        return v1;
+        return takeFromExternrefTable0(ret[0]);
     }
     /**
      * A link to the present branch, or only up to this moment.
@@ -1711,7 +1598,7 @@ export class Playground {
         }
     }
     /**
-     * The English notes of the Mermaid diagram, for a caller that translates them.
+     * The notes of the Mermaid diagram, for a caller that translates them.
      * @returns {string[]}
      */
     mermaidNotes() {
@@ -2087,7 +1974,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The typed figure that the page draws, as in `picture.d.ts`. It is no part of the package's API.
+     * The typed figure that the page draws, as in `picture.d.ts`.
      * @returns {any}
      */
     picture() {
@@ -2544,37 +2431,6 @@ export class Playground {
         wasm.playground_setInterventions(this.__wbg_ptr, ptr0, len0);
     }
     /**
-     * Replaces the note at a moment; two empty texts delete it. Texts and links contain it.
-     * @param {number} branch
-     * @param {number} index
-     * @param {string} en
-     * @param {string} zh
-     */
-    setNote(branch, index, en, zh) {
-        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
-            throw new Error('Invalid stale object from previous Wasm instance');
-        }
-        const val3 = +branch;
-        const val4 = +index;
-        let ptr0, len0, ptr1, len1;
-        try {
-            ptr0 = passStringToWasm0(en, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
-            len0 = WASM_VECTOR_LEN;
-            ptr1 = passStringToWasm0(zh, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
-            len1 = WASM_VECTOR_LEN;
-        } catch (e) {
-            if (ptr1) { wasm.__wbindgen_free(ptr1, len1 * 1, 1); }
-            if (ptr0) { wasm.__wbindgen_free(ptr0, len0 * 1, 1); }
-            throw e;
-        }
-        let ret;
-        __wbg_call_guard();
-        ret = wasm.playground_setNote(this.__wbg_ptr, val3, val4, ptr0, len0, ptr1, len1);
-        if (ret[1]) {
-            throw takeFromExternrefTable0(ret[0]);
-        }
-    }
-    /**
      * Tells where the page's clock stands between two actions.
      * @param {number} ms
      */
@@ -2870,23 +2726,6 @@ export class Playground {
         return ret;
     }
     /**
-     * The cost of cutting the first `cut` nodes off.
-     * @param {number} cut
-     * @returns {TradeoffView}
-     */
-    tradeoff(cut) {
-        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
-            throw new Error('Invalid stale object from previous Wasm instance');
-        }
-        let ret;
-        __wbg_call_guard();
-        ret = wasm.playground_tradeoff(this.__wbg_ptr, cut);
-        if (ret[2]) {
-            throw takeFromExternrefTable0(ret[1]);
-        }
-        return takeFromExternrefTable0(ret[0]);
-    }
-    /**
      * Actions of the present branch, a line each.
      * @param {number} from
      * @param {number} to
@@ -2903,28 +2742,6 @@ export class Playground {
             throw takeFromExternrefTable0(ret[1]);
         }
         return takeFromExternrefTable0(ret[0]);
-    }
-    /**
-     * The recorded action that comes next, in one line.
-     * @returns {string}
-     */
-    upcoming() {
-        let deferred1_0;
-        let deferred1_1;
-        try {
-            if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
-                throw new Error('Invalid stale object from previous Wasm instance');
-            }
-            let ret;
-            __wbg_call_guard();
-            ret = wasm.playground_upcoming(this.__wbg_ptr);
-            deferred1_0 = ret[0];
-            deferred1_1 = ret[1];
-            return getStringFromWasm0(ret[0], ret[1]);
-        } finally {
-            __wbg_call_guard();
-            wasm.__wbindgen_free(deferred1_0, deferred1_1, 1);
-        }
     }
     /**
      * The schedule of transactions that the source shows, with the history checker's verdict at each level.
@@ -3749,9 +3566,10 @@ export function roundingNotes(text) {
     let ret;
     __wbg_call_guard();
     ret = wasm.roundingNotes(ptr0, len0);
-    var v2 = getArrayJsValueFromWasm0(ret[0], ret[1]);
-    wasm.__wbindgen_free(ret[0], ret[1] * 4, 4);
-    return v2;
+    if (ret[2]) {
+        throw takeFromExternrefTable0(ret[1]);
+    }
+    return takeFromExternrefTable0(ret[0]);
 }
 
 /**
@@ -4043,22 +3861,6 @@ export function whyAnswer(fields, text) {
     }
     return takeFromExternrefTable0(ret[0]);
 }
-
-/**
- * The template of a text that the core has said, followed by its values; empty if it has none.
- * @param {string} english
- * @returns {string[]}
- */
-export function wordingOf(english) {
-    const ptr0 = passStringToWasm0(english, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
-    const len0 = WASM_VECTOR_LEN;
-    let ret;
-    __wbg_call_guard();
-    ret = wasm.wordingOf(ptr0, len0);
-    var v2 = getArrayJsValueFromWasm0(ret[0], ret[1]);
-    wasm.__wbindgen_free(ret[0], ret[1] * 4, 4);
-    return v2;
-}
 function __wbg_get_imports() {
     const import0 = {
         __proto__: null,
@@ -4336,7 +4138,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_a17220e5152146764e016b71f: function() {
+        build_7540362bcc2c57599a8011f21: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

@@ -1,13 +1,16 @@
-// The core for Node, with every protocol and part of it: ready when it is imported.
+// The whole core for Node, with every protocol and part: ready when it is imported. The build copies this file to pkg/.
+// The build and the tests import it; the npm package exports only the calls of core-calls.js.
 
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import {
   addFrozen,
+  addSubjectFile,
   coreExports,
   initSync,
   judgeLoaded,
   protocolLoaded,
   sitesLoaded,
+  symmetryLoaded,
   tracerLoaded,
 } from "./consensus_playground.js";
 
@@ -25,7 +28,10 @@ for (const name of readdirSync(folder)) {
 }
 judgeLoaded();
 sitesLoaded();
+symmetryLoaded();
 tracerLoaded();
+for (const name of readdirSync(new URL("subjects/", folder)).filter((file) => file.endsWith(".json")))
+  for (const file of Object.entries(JSON.parse(String(bytes(`subjects/${name}`))))) addSubjectFile(...file);
 // A copy of pkg/ alone does everything but short links.
 const frozen = new URL(FROZEN, folder);
 for (const name of existsSync(frozen) ? readdirSync(frozen) : [])

@@ -74,7 +74,7 @@ function __wbg_get_imports() {
             const ret = getStringFromWasm0(arg0, arg1);
             return ret;
         },
-        build_3507ee83d5333a6073d1cf513: function() {
+        build_a72020ccbd7ec2ddb9ec61047: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

@@ -1,1 +1,0 @@
-import{oa as c,pa as d,qa as e}from"./shared.eff8f324.js";import"./shared.204dec24.js";import"./shared.99b0e839.js";import{e as a,g as b}from"./shared.470099e2.js";import"./shared.6cb81fb4.js";import"./shared.d7e81291.js";import"./shared.beae334f.js";import"./shared.f76dc4f4.js";export{e as createPlayer,c as fetchCore,a as lastPanic,b as panicOnPurpose,d as repairFrameAddress};

@@ -1,1 +1,0 @@
-import{pa as c,qa as d,ra as e}from"./shared.ff81f19f.js";import"./shared.3425d492.js";import"./shared.99b0e839.js";import{e as a,g as b}from"./shared.a1bb7d87.js";import"./shared.beae334f.js";import"./shared.dfc1963e.js";import"./shared.f76dc4f4.js";export{e as createPlayer,c as fetchCore,a as lastPanic,b as panicOnPurpose,d as repairFrameAddress};

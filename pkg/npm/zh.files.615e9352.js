@@ -1,1 +1,0 @@
-var e={"file.guessed":"{name} 不是 UTF-8 编码，已按 {encoding} 读取。如有乱码，请另存为 UTF-8。","file.damaged":"第 {line} 行第 {column} 列：应为 UTF-8 文本，实际是损坏的字符。请将文件另存为 UTF-8。","file.binary":"第 {line} 行第 {column} 列：应为 UTF-8 文本，实际是二进制数据。"};export{e as default};

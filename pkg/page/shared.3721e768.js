@@ -1,1 +1,0 @@
-import{la as o}from"./main.js";var n=t=>typeof t=="string"?t:t.template.replace(/\{(\d+)\}/g,(e,s)=>n(t.values[s])),i=({translator:t},e)=>t?.phrase(e)??n(e),c=(t,e)=>o(t,i(t,e));export{n as a,i as b,c};
