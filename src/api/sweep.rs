@@ -1,5 +1,7 @@
 //! Randomised simulation testing.
 
+use std::collections::BTreeSet;
+
 use super::{Caveat, Conclusion, Counterexample, Error, ErrorKind, Run};
 use crate::experiments::sweep::{self, Sweep};
 
@@ -19,12 +21,17 @@ pub struct SweepResult {
     pub undecided_histories: u64,
     /// What the runs did not check.
     pub caveats: Vec<Caveat>,
+    /// The failing seeds whose runs exceed the budget that the design declares.
+    beyond_budget: BTreeSet<u64>,
 }
 
 impl SweepResult {
     /// The verdict with its reasons, as `consensus-playground sweep` gives it.
     pub fn conclusion(&self) -> Conclusion {
-        let failures = self.failures.iter().map(|(seed, found)| (*seed, found.reason()));
+        let failures = self
+            .failures
+            .iter()
+            .map(|(seed, found)| (*seed, found.reason(), self.beyond_budget.contains(seed)));
         sweep::conclusion(failures, self.actions, &self.caveats)
     }
 }
@@ -51,6 +58,7 @@ impl Run {
             result.answered += swept.answered as u64;
             result.checked_histories += u64::from(swept.judged);
             result.undecided_histories += swept.unjudged.len() as u64;
+            result.beyond_budget.extend(swept.is_beyond_budget.then_some(seed));
             if let (Some(reason), Some(scenario)) = (swept.failure, swept.scenario) {
                 result.failures.push((
                     seed,

@@ -104,9 +104,10 @@ fn sweep_seeds(scenario: &Scenario, keeps_cluster: bool, deadline: Deadline<'_>)
     for seed in 1..=SEEDS {
         in_time(deadline)?;
         let run = sweep.run(seed).inspect(|run| actions += run.actions);
+        let is_beyond_budget = run.as_ref().is_ok_and(|run| run.is_beyond_budget);
         if let Some(why) = run.map_or_else(Some, |run| run.failure) {
             let why = format!("{why} (`sweep --seeds {seed}` prints the link to this run)");
-            return Err(sweep::conclusion([(seed, &*why)], actions, &[]));
+            return Err(sweep::conclusion([(seed, &*why, is_beyond_budget)], actions, &[]));
         }
     }
     let method = format!(

@@ -35,8 +35,22 @@ const FAULTS_MS: u64 = 5_000;
 /// The mean time between two random events, in milliseconds.
 const BEAT_MS: u64 = 40;
 
-/// The start of the text of a liveness failure.
-const NO_PROGRESS: &str = "no progress";
+/// What went wrong in a run, in words.
+enum Fault {
+    /// A safety property is violated, or the protocol's code has failed.
+    Violation(String),
+    /// A liveness property stays false.
+    Stall(String),
+}
+
+impl Fault {
+    fn text(self) -> String {
+        match self {
+            Fault::Violation(why) => why,
+            Fault::Stall(why) => format!("no progress: {why}"),
+        }
+    }
+}
 
 /// The result of one seed.
 #[derive(Debug)]
@@ -49,19 +63,14 @@ pub struct SweepRun {
     pub answered: usize,
     /// The fault, in words; `None` where nothing went wrong.
     pub failure: Option<Phrase>,
+    /// True if the failing run exceeds the budget that its design declares, even when it is reduced.
+    pub is_beyond_budget: bool,
     /// The run as a scenario, where something went wrong.
     pub scenario: Option<Scenario>,
     /// The number of its runs that were judged by the protocol's guarantee.
     pub judged: u32,
     /// Why others were not.
     pub unjudged: Vec<&'static str>,
-}
-
-impl SweepRun {
-    /// True if the failing run exceeds the budget that its design declares, even when it is reduced.
-    pub fn is_beyond_budget(&self) -> bool {
-        self.failure.as_ref().is_some_and(|why| why.as_str().contains(design::BEYOND_BUDGET))
-    }
 }
 
 /// Runs one seed of a protocol, an index into [`crate::protocols::REGISTRY`], with these rules switched off.
@@ -95,15 +104,16 @@ pub fn rules_off(scenario: &Scenario) -> Vec<RuleId> {
 }
 
 /// The conclusion of a sweep from its failing seeds, the number of actions in all runs, and its caveats.
+/// Each failing seed has its reason, and whether its run is beyond the declared budget.
 pub fn conclusion<'a>(
-    failures: impl IntoIterator<Item = (u64, &'a str)>,
+    failures: impl IntoIterator<Item = (u64, &'a str, bool)>,
     actions: u64,
     caveats: &[Caveat],
 ) -> Conclusion {
     let (mut findings, mut seeds, mut beyond) = (Findings::default(), Vec::new(), 0);
-    for (seed, why) in failures {
+    for (seed, why, is_beyond_budget) in failures {
         findings.violation("counterexample", format!("seed {seed}: {why}"));
-        beyond += usize::from(why.contains(design::BEYOND_BUDGET));
+        beyond += usize::from(is_beyond_budget);
         // The words before the colon name the property.
         seeds.push((seed, why.split(':').next().unwrap_or(why)));
     }
@@ -223,6 +233,7 @@ fn run_seed(sweep: &mut Sweep<'_>, seed: u64) -> Result<SweepRun, Phrase> {
         actions: 0,
         answered: 0,
         failure: None,
+        is_beyond_budget: false,
         scenario: None,
         judged: 0,
         unjudged: Vec::new(),
@@ -255,10 +266,10 @@ fn run_seed(sweep: &mut Sweep<'_>, seed: u64) -> Result<SweepRun, Phrase> {
                 sweep
                     .limit
                     .get_or_insert(format!("A limit ended a run of seed {seed}: {bound}.").into());
-                failure.filter(|why| !why.starts_with(NO_PROGRESS))
+                failure.filter(|fault| matches!(fault, Fault::Violation(_)))
             }
             _ if end.coverage().cutoffs.has_limit() => {
-                failure.filter(|why| !why.starts_with(NO_PROGRESS))
+                failure.filter(|fault| matches!(fault, Fault::Violation(_)))
             }
             _ => failure,
         };
@@ -271,24 +282,26 @@ fn run_seed(sweep: &mut Sweep<'_>, seed: u64) -> Result<SweepRun, Phrase> {
         let index = timeline.cursor().index;
         run.actions += index;
         (work, states) = (work + end.work(), states + index + 1);
-        if let Some(why) = failure {
+        if let Some(fault) = failure {
             let failing = timeline.export(Moment { branch: BranchId(0), index });
-            run.failure = Some((why + &design::beyond_budget(&failing).unwrap_or_default()).into());
+            let excess = design::beyond_budget(&failing);
+            run.is_beyond_budget = excess.is_some();
+            run.failure = Some((fault.text() + &excess.unwrap_or_default()).into());
             run.scenario = Some(failing);
             break;
         }
     }
     // A failure within the budget says more.
-    if sweep.scenario.config.is_design() && (run.failure.is_none() || run.is_beyond_budget()) {
+    if sweep.scenario.config.is_design() && (run.failure.is_none() || run.is_beyond_budget) {
         swarm::walk(sweep, &mut run, work / states)?;
     }
     Ok(run)
 }
 
 /// Plays a run to its end, or until something breaks.
-type Play = fn(&mut Timeline, &mut Chaos) -> Option<String>;
+type Play = fn(&mut Timeline, &mut Chaos) -> Option<Fault>;
 
-fn with_faults(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<String> {
+fn with_faults(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<Fault> {
     faults(timeline, chaos).or_else(|| heal_and_demand_progress(timeline, chaos))
 }
 
@@ -297,7 +310,7 @@ fn broken_promise(
     timeline: &Timeline,
     run: &mut SweepRun,
     limit: &mut Option<Phrase>,
-) -> Option<String> {
+) -> Option<Fault> {
     let (model, violation) = match judge_promise(timeline.world()) {
         Ok((_, Verdict::GaveUp(why))) => {
             limit.get_or_insert(
@@ -316,7 +329,7 @@ fn broken_promise(
     run.judged += 1;
     match violation {
         Verdict::Violated(violation) => {
-            Some(format!("not {}: {}", model.info().id, violation.explanation))
+            Some(Fault::Violation(format!("not {}: {}", model.info().id, violation.explanation)))
         }
         _ => None,
     }
@@ -398,14 +411,14 @@ fn setting_out(sweep: &Sweep<'_>, chaos: &mut Chaos) -> Scenario {
     scenario
 }
 
-fn violation(timeline: &Timeline) -> Option<String> {
+fn violation(timeline: &Timeline) -> Option<Fault> {
     let violation = timeline.world().violations().first()?;
     let id = timeline.world().sheet().invariants[usize::from(violation.invariant)].id;
-    Some(format!("violated {id}: {}", violation.why))
+    Some(Fault::Violation(format!("violated {id}: {}", violation.why)))
 }
 
 /// Clients ask and faults happen, until something breaks or the time is over.
-fn faults(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<String> {
+fn faults(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<Fault> {
     // Some seeds act slowly, or a design with few actions would be done before the first fault.
     let (mut now_ms, period_ms) = (0, PERIOD_MS << (chaos.seed % 6));
     while now_ms < FAULTS_MS {
@@ -423,7 +436,7 @@ fn faults(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<String> {
             injected = injected.and_then(|()| sites::disturb(timeline, chaos));
         }
         if let Err(why) = injected {
-            return Some(format!("“tolerates(…)” failed: {why}"));
+            return Some(Fault::Violation(format!("“tolerates(…)” failed: {why}")));
         }
         if let Some(found) = violation(timeline) {
             return Some(found);
@@ -511,7 +524,7 @@ fn random_operation(world: &World, chaos: &mut Chaos) -> Option<Operation> {
 }
 
 /// Everything is repaired; then every client must get an answer.
-fn heal_and_demand_progress(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<String> {
+fn heal_and_demand_progress(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<Fault> {
     for repair in repairs_of_all(timeline.world()) {
         // A part that is whole already cannot be repaired.
         let _ = timeline.act_now(repair);
@@ -559,7 +572,7 @@ fn heal_and_demand_progress(timeline: &mut Timeline, chaos: &mut Chaos) -> Optio
                 format!("“{condition}” was still false")
             }),
     };
-    Some(format!("{NO_PROGRESS}: {what} {} s after the faults ended.", span_ms / 1000))
+    Some(Fault::Stall(format!("{what} {} s after the faults ended.", span_ms / 1000)))
 }
 
 #[cfg(test)]

@@ -56,7 +56,7 @@ def on_News(sender): my.got = True
 def eventually_told(everyone): return everyone[1].got"
         );
         let runs = failures("", &source, 4);
-        assert!(!runs.is_empty() && runs.iter().all(|run| run.is_beyond_budget() == is_beyond));
+        assert!(!runs.is_empty() && runs.iter().all(|run| run.is_beyond_budget == is_beyond));
         let why = runs[0].failure.as_ref().map(stdx::Phrase::as_str).unwrap();
         assert_eq!(
             why.ends_with("has drops=2, but the design declares drops=1."),
@@ -64,7 +64,10 @@ def eventually_told(everyone): return everyone[1].got"
             "{why}"
         );
         assert_eq!(
-            sweep::conclusion([(1, why)], 1, &[]).summary().as_str().contains("only beyond"),
+            sweep::conclusion([(1, why, runs[0].is_beyond_budget)], 1, &[])
+                .summary()
+                .as_str()
+                .contains("only beyond"),
             is_beyond
         );
     }

@@ -92,10 +92,9 @@ pub fn execute(arguments: &SweepArguments) -> Result<Ending, Diagnostic> {
     } else {
         Vec::from_iter(scenario.config.ignored_directives())
     };
-    let failures = totals
-        .failures
-        .iter()
-        .filter_map(|(run, _)| Some((run.seed, run.failure.as_ref()?.as_str())));
+    let failures = totals.failures.iter().filter_map(|(run, _)| {
+        Some((run.seed, run.failure.as_ref()?.as_str(), run.is_beyond_budget))
+    });
     let mut conclusion = sweep::conclusion(failures, totals.actions, &caveats);
     if is_stopped && !conclusion.is_violated() {
         let text =
@@ -104,8 +103,12 @@ pub fn execute(arguments: &SweepArguments) -> Result<Ending, Diagnostic> {
     }
     if arguments.json {
         let failures: Vec<_> = (totals.failures.iter())
-            .map(|(run, link)| { let is_beyond = run.is_beyond_budget();
- json!({ "seed": run.seed, "why": run.failure, "link": link, "beyondBudget": is_beyond }) })
+            .map(|(run, link)| {
+                json!({
+                    "seed": run.seed, "why": run.failure, "link": link,
+                    "beyondBudget": run.is_beyond_budget,
+                })
+            })
             .collect();
         let object = json!({
             "protocol": arguments.run.typed(), "seeds": totals.seeds, "actions": totals.actions,

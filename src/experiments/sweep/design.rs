@@ -15,9 +15,6 @@ pub(super) fn budget(config: &Config, kind: BudgetedEvent) -> Option<u8> {
     Some(config.declared_budget()?.of(kind))
 }
 
-/// The words that mark the text of a failure.
-pub(super) const BEYOND_BUDGET: &str = " Beyond the budget: the reduced run has ";
-
 /// The sentence for a failing run that exceeds the declared budget even when it is reduced.
 pub(super) fn beyond_budget(run: &Scenario) -> Option<String> {
     let declared = run.config.declared_budget()?;
@@ -27,7 +24,9 @@ pub(super) fn beyond_budget(run: &Scenario) -> Option<String> {
         Vec::from_iter(exceeded.map(|kind| format!("{}={}", kind.name(), budget.of(kind))))
             .join(", ")
     });
-    (!has.is_empty()).then(|| format!("{BEYOND_BUDGET}{has}, but the design declares {allows}."))
+    (!has.is_empty()).then(|| {
+        format!(" Beyond the budget: the reduced run has {has}, but the design declares {allows}.")
+    })
 }
 
 /// Takes back what a seed has chosen against the declarations.

@@ -2,7 +2,7 @@
 //! ([`crate::world::workload`]), messages are slow, and who is not answered soon asks the next
 //! node. In the end every client reads what was written.
 
-use super::{Chaos, PERIOD_MS, run_until, violation};
+use super::{Chaos, Fault, PERIOD_MS, run_until, violation};
 use crate::model::action::ActionKind;
 use crate::model::ids::{ClientId, NodeId};
 use crate::model::operation::{GET, Operation, Text};
@@ -32,7 +32,7 @@ pub(super) fn slow_down(config: &mut Config, chaos: &mut Chaos) {
 }
 
 /// Clients work.
-pub(super) fn play(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<String> {
+pub(super) fn play(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<Fault> {
     let config = timeline.world().config();
     let (clients, nodes) = (config.clients, config.nodes);
     let carried: Vec<_> = workload::carried(timeline.world().sheet()).collect();
@@ -61,7 +61,7 @@ pub(super) fn play(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<String>
 /// Every client reads everything, when it has had time to spread, and again: the first reads may repair what
 /// the second find. A promise about the end holds once nobody is taken for dead any more, so messages are
 /// quick where that is all that is promised.
-pub(super) fn read_in_the_end(timeline: &mut Timeline) -> Option<String> {
+pub(super) fn read_in_the_end(timeline: &mut Timeline) -> Option<Fault> {
     let is_late = !timeline.world().promises().implies(Model::Linearizable);
     for quiet_ms in if is_late { [QUIET_MS, QUIET_MS / 4].as_slice() } else { &[0] } {
         run_until(timeline, timeline.world().now_ms() + quiet_ms, PERIOD_MS);

@@ -1,7 +1,7 @@
 //! The last runs of a design's seed: walks of the swarm search, within the design's budget. Timed runs
 //! almost never hold one message back while whole rounds go by.
 
-use super::{Chaos, NO_PROGRESS, SWARM, Sweep, SweepRun, design, setting_out};
+use super::{Chaos, Fault, SWARM, Sweep, SweepRun, design, setting_out};
 use crate::explore::{self, Finding, Limits, Progress, Request, Strategy, Way};
 use crate::model::budget::BudgetedEvent;
 use crate::protocol::tolerance::FaultKind;
@@ -43,11 +43,12 @@ pub(super) fn walk(
     sweep.left_out.add_search(&evidence);
     let Some(found) = explore::run_of(&*search)? else { return Ok(()) };
     let Finding::Violation { property, why, .. } = &found.finding else { return Ok(()) };
-    run.failure = Some(match Model::of_id(property) {
-        _ if found.loop_start().is_some() => format!("{NO_PROGRESS}: {why}").into(),
-        Some(_) => format!("not {property}: {why}").into(),
-        None => format!("violated {property}: {why}").into(),
-    });
+    let fault = match Model::of_id(property) {
+        _ if found.loop_start().is_some() => Fault::Stall(why.to_string()),
+        Some(_) => Fault::Violation(format!("not {property}: {why}")),
+        None => Fault::Violation(format!("violated {property}: {why}")),
+    };
+    (run.failure, run.is_beyond_budget) = (Some(fault.text().into()), false);
     let mut failing = explore::tell(&scenario, &found)?.scenario;
     // As with a timed run, the replay should fail.
     failing.steps.retain(|step| {
