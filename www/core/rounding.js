@@ -1,12 +1,11 @@
 // The round trips of a scenario's text that the core rounds.
 
-import { Playground, roundingNotes as notesOf } from "../../pkg/consensus_playground.js";
-import { callCoreAsync } from "./engine.js";
-import { inPhrases } from "../i18n/phrase.js";
+import { roundingNotes as notesOf } from "../../pkg/consensus_playground.js";
+import { phrased } from "./phrased.js";
 
 /** The core's notes. A text without a fraction fetches no module for them. @param {string} text */
 export async function roundingNotes(text) {
-  return /\brtt\s.*\.\d/.test(text) ? callCoreAsync(() => inPhrases(Playground, () => notesOf(text))) : [];
+  return /\brtt\s.*\.\d/.test(text) ? phrased(() => notesOf(text)) : [];
 }
 
 /** @param {{translated(phrase: import("../i18n/phrase.js").Phrase): string, toast(text: string): void}} page @param {string} text */

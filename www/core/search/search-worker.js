@@ -18,6 +18,7 @@ import {
 } from "../../../pkg/consensus_playground.js";
 import { callCoreAsync, start } from "../engine.js";
 import { inPhrases } from "../../i18n/phrase.js";
+import { phrased } from "../phrased.js";
 import { addModuleBytes } from "../user-modules.js";
 
 /** The length of a slice: short enough that pausing feels like pausing. */
@@ -62,9 +63,6 @@ scope.onmessage = ({ data }) => {
   paused = data.kind === "pause";
   if (!paused) goOn();
 };
-
-/** The page translates the texts of such an answer. @template T @param {() => T} ask */
-const phrased = (ask) => callCoreAsync(() => inPhrases(Playground, ask));
 
 /** @param {unknown} error */
 function reason(error) {

@@ -1,10 +1,9 @@
 // Searches a table on this thread, for an embedded run and for `render`. A page of another origin cannot start our worker.
 
 // @ts-expect-error: only the page uses this export, so the package does not declare it.
-import { Playground, tableAnswer } from "../../../pkg/consensus_playground.js";
-import { callCoreAsync } from "../../core/engine.js";
+import { tableAnswer } from "../../../pkg/consensus_playground.js";
 import { fieldsOf } from "../../core/fields.js";
-import { inPhrases } from "../../i18n/phrase.js";
+import { phrased } from "../../core/phrased.js";
 
 let count = 0;
 
@@ -18,8 +17,6 @@ export function localSearcher(pause) {
     (last = last
       .catch(() => {})
       .then(pause)
-      .then(() =>
-        callCoreAsync(() => inPhrases(Playground, () => tableAnswer(fieldsOf({ id, request, ...fields }), text))),
-      ));
+      .then(() => phrased(() => tableAnswer(fieldsOf({ id, request, ...fields }), text))));
   return { ask, end: () => void ask("end", {}).catch(() => {}) };
 }

@@ -209,7 +209,7 @@ export function create(host, app) {
     const where = link(app.t("protocol.figureFails", { line: failure.line }), () =>
       code.goTo({ line: failure.line, column: failure.column }),
     );
-    return html`<p class="notice warn figure-warning" role="status">${where} ${app.translated(failure.message)}</p>`;
+    return html`<p class="notice warn figure-warning" role="status">${where} ${failure.message}</p>`;
   }
 
   function isUnsaved() {

@@ -1,8 +1,7 @@
 // Reads the history in a dropped folder. The core chooses the files, as it does for the command line.
 
-import { Playground, historyIn as choose } from "../../../pkg/consensus_playground.js";
-import { callCoreAsync } from "../../core/engine.js";
-import { inPhrases } from "../../i18n/phrase.js";
+import { historyIn as choose } from "../../../pkg/consensus_playground.js";
+import { phrased } from "../../core/phrased.js";
 
 const DEPTH_MAX = 6;
 
@@ -10,8 +9,7 @@ const DEPTH_MAX = 6;
 const pathOf = ({ fullPath, isDirectory }) => fullPath.slice(1) + (isDirectory ? "/" : "");
 
 /** @param {FileSystemEntry[]} entries */
-const chosenAmong = (entries) =>
-  callCoreAsync(() => inPhrases(Playground, () => choose(entries.map(pathOf).join("\0"))));
+const chosenAmong = (entries) => phrased(() => choose(entries.map(pathOf).join("\0")));
 
 /**
  * The files below a folder, and the folders that are not listed: those within a run, and those that lie too deep.

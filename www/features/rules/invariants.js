@@ -71,8 +71,7 @@ export function create(host, app) {
     const expectations = readExpectations().map(expectationRow);
     const limits = app.run.playground.bounds();
     const caveats = app.run.playground.caveats();
-    const { verdict, summary: phrase } = app.run.playground.invariantsConclusion();
-    const summary = app.translated(phrase);
+    const { verdict, summary } = app.run.playground.invariantsConclusion();
     const needsReason =
       verdict === "inconclusive" && ![...limits, ...caveats.map(({ text }) => text)].includes(summary);
     const allHold = verdict === "holds" ? app.t("checks.allHold") : "";
