@@ -103,6 +103,8 @@ impl Run {
 
     /// The run before the scenario's first step, and the steps.
     fn start(mut scenario: Scenario) -> Result<(Run, Vec<Step>), Error> {
+        // Moves and challenges would not fit the steps that the caller adds.
+        scenario.blocks = Default::default();
         let world = scenario.entry().world(scenario.config.clone());
         let world = world.map_err(|error| Error::new(ErrorKind::Scenario, error))?;
         let steps = std::mem::take(&mut scenario.steps);

@@ -6,10 +6,9 @@ use crate::check::sample_run;
 use crate::course::validate_blocks;
 use crate::design_table::{self, TableError};
 pub use crate::input::protocol;
-use crate::input::{blocks_in, run_in};
+use crate::input::run_in;
 use crate::protocols::written::examples;
 use crate::protocols::{self, REGISTRY, wasm};
-use crate::scenario::blocks::Blocks;
 use crate::scenario::bounds::TEXT_BYTES_MAX;
 use crate::scenario::link::{Link, Recorded};
 use crate::scenario::{Scenario, TextError, presets, program, sites, text};
@@ -45,7 +44,6 @@ pub struct Run {
     /// The input's name, for messages.
     pub name: String,
     pub scenario: Scenario,
-    pub blocks: Blocks,
     /// The record of a link.
     pub recorded: Option<Recorded>,
     /// True if the input was only a protocol: a name, source code or a module.
@@ -175,18 +173,13 @@ impl Text {
             Kind::Sql => Ok(Run::new(&name, program::read_sql(&content).map_err(located)?, false)),
             Kind::Link | Kind::Export | Kind::Replay => {
                 let Link { scenario, recorded } = run_in(kind, &content).map_err(refused)?;
-                Ok(Run {
-                    recorded,
-                    blocks: blocks_in(kind, &content),
-                    ..Run::new(&name, scenario, false)
-                })
+                Ok(Run { recorded, ..Run::new(&name, scenario, false) })
             }
             _ => match text::parse_with_lines(&content) {
                 Ok((scenario, lines)) => {
-                    let blocks = Blocks::of_text(&content);
-                    validate_blocks(&scenario, &blocks).map_err(located)?;
+                    validate_blocks(&scenario).map_err(located)?;
                     warn_of_rounding(&name, &content, |line| line);
-                    Run { text: content, lines, blocks, ..Run::new(&name, scenario, false) }
+                    Run { text: content, lines, ..Run::new(&name, scenario, false) }
                         .with_valid_table()
                 }
                 Err(first) if matches!(kind, Kind::Scenario | Kind::Unknown) => Err(located(first)),
@@ -201,7 +194,6 @@ impl Run {
         Run {
             name: name.to_owned(),
             scenario,
-            blocks: Blocks::default(),
             recorded: None,
             is_protocol,
             text: String::new(),
@@ -210,7 +202,7 @@ impl Run {
     }
 
     fn with_valid_table(self) -> Result<Self, Vec<Diagnostic>> {
-        let valid = design_table::validate(&self.scenario, &self.blocks);
+        let valid = design_table::validate(&self.scenario);
         valid.map_err(|error| vec![self.in_table(error)]).map(|()| self)
     }
 

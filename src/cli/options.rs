@@ -104,7 +104,7 @@ impl ClusterOptions {
         }
         config.nodes = self.nodes.unwrap_or(config.nodes);
         validate(&run.scenario)?;
-        run.blocks = run.blocks.carried_over(&original, &run.scenario);
+        run.scenario = run.scenario.with_blocks_of(&original);
         // The record is that of another cluster.
         run.recorded = None;
         Ok(run)

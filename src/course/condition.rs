@@ -105,7 +105,7 @@ impl Operand {
 }
 
 fn unexpected(expected: &str, found: &str) -> Phrase {
-    phrase!("expected {0}, found “{1}”", expected, found)
+    phrase!("expected {0}, found “{1}”", Phrase::choices(&expected), found)
 }
 
 fn existing_node(name: &str, scenario: &Scenario) -> Result<NodeId, Phrase> {

@@ -10,7 +10,6 @@ use super::play::{Block, Play};
 use super::{Challenge, Chapter, Exercise, Item, Lesson, Question, Task, assignment};
 use crate::explore::{Goal, goal_of};
 use crate::model::picture::TILED_NODES_MAX;
-use crate::scenario::blocks::Blocks;
 use crate::scenario::{Scenario, TextError, expect, presets, text};
 use crate::timeline::{BranchId, Timeline};
 use crate::world::World;
@@ -164,8 +163,7 @@ fn of_challenge(challenge: &Challenge, stop: Stop<'_>) -> Result<(), (u32, Phras
         |keyword: &u32, message| (*keyword, format!("in what follows, {message}").into());
     let begun = open(start).map_err(|message| in_block(start_line, message))?;
     let first = begun.own_length();
-    validate_blocks(begun.scenario(), &Blocks::of_text(start))
-        .map_err(|error| in_block(start_line, error.said()))?;
+    validate_blocks(begun.scenario()).map_err(|error| in_block(start_line, error.said()))?;
     let tracker = |run: &Timeline| {
         Tracker::new(run.scenario(), goal, first)
             .map_err(|message| (*start_line, format!("goal: {message}").into()))
@@ -187,23 +185,19 @@ fn of_challenge(challenge: &Challenge, stop: Stop<'_>) -> Result<(), (u32, Phras
 ///
 /// # Errors
 /// The first mistake.
-pub fn validate_blocks(scenario: &Scenario, blocks: &Blocks) -> Result<(), TextError> {
-    Play::read(scenario, blocks).map(drop)
+pub fn validate_blocks(scenario: &Scenario) -> Result<(), TextError> {
+    Play::read(scenario).map(drop)
 }
 
 /// A mistake in the blocks, or else the challenges whose goal is met at the start, is met by waiting, is not
 /// reached by the solution, or is not offered in so large a cluster.
-pub fn verify_blocks(scenario: &Scenario, blocks: &Blocks) -> Vec<Complaint> {
-    verify_challenges(scenario, blocks, &|| None).into_iter().map(Complaint::from).collect()
+pub fn verify_blocks(scenario: &Scenario) -> Vec<Complaint> {
+    verify_challenges(scenario, &|| None).into_iter().map(Complaint::from).collect()
 }
 
 /// Like [`verify_blocks`], and tells a failure from a challenge that was not checked.
-pub(crate) fn verify_challenges(
-    scenario: &Scenario,
-    blocks: &Blocks,
-    stop: Stop<'_>,
-) -> Vec<Finding> {
-    let play = match Play::read(scenario, blocks) {
+pub(crate) fn verify_challenges(scenario: &Scenario, stop: Stop<'_>) -> Vec<Finding> {
+    let play = match Play::read(scenario) {
         Ok(play) => play,
         Err(TextError { line, message, .. }) => return vec![Finding::new(line, message, false)],
     };
@@ -255,12 +249,12 @@ fn check_unmet(
 fn a_challenge_is_inconclusive_wherever_its_check_is_stopped() {
     let source = "protocol raft\nnodes 3\nchallenge down\n  title crash n1\n  goal n1 crashed\n  \
         solution\n    crash n1\n";
-    let (scenario, blocks) = (text::parse(source).unwrap(), Blocks::of_text(source));
+    let scenario = text::parse(source).unwrap();
     let calls = std::cell::Cell::new(0);
     let verify = |limit: u32| {
         calls.set(0);
         let stop = || (calls.replace(calls.get() + 1) >= limit).then(|| "late".into());
-        verify_challenges(&scenario, &blocks, &stop)
+        verify_challenges(&scenario, &stop)
     };
     assert!(verify(u32::MAX).is_empty());
     let all = calls.get();

@@ -161,7 +161,7 @@ impl Table {
             Some(failure) => Err(failure.property.error(phrase!(
                 "there is no property “{0}”; expected one of: {1}",
                 failure.property.text,
-                known.join(", ")
+                Phrase::choices(&known.join(", "))
             ))),
             None => Ok(()),
         }

@@ -100,7 +100,8 @@ pub(crate) struct Table {
 
 impl Table {
     /// The table of a scenario, or else that of its source code.
-    pub fn read(scenario: &Scenario, blocks: &Blocks) -> Result<Option<Table>, TableError> {
+    pub fn read(scenario: &Scenario) -> Result<Option<Table>, TableError> {
+        let blocks = &scenario.blocks;
         let is_in_source = !blocks.has(BlockKind::Table);
         let in_source = scenario.config.code().and_then(|code| code.program().designs());
         let wrong = |error| TableError { error, is_in_source };
@@ -110,7 +111,7 @@ impl Table {
             None => return Ok(None),
         };
         let mut start =
-            blocks.start(scenario).map_err(|error| TableError { error, is_in_source: false })?;
+            scenario.start().map_err(|error| TableError { error, is_in_source: false })?;
         // A model's table cannot know the run that happens to be open.
         start.steps.retain(|it| !is_in_source && !matches!(it, Step::Note(..) | Step::Expect(_)));
         take_switched_rules(&mut start, scenario);
@@ -283,7 +284,7 @@ impl Heading {
                 return Err(part.error(phrase!(
                     "expected a header line, such as set, without or budget, or an option of the search \
                      ({0}); found “{1}”",
-                    SEARCH_OPTIONS.join(", "),
+                    Phrase::choices(&SEARCH_OPTIONS.join(", ")),
                     keyword
                 )));
             }

@@ -18,11 +18,8 @@ pub(crate) use view::{CellView, HeadingView, TableView};
 
 /// Checks the table of a scenario or of its source code, if there is one.
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) fn validate(
-    scenario: &crate::scenario::Scenario,
-    blocks: &crate::scenario::blocks::Blocks,
-) -> Result<(), TableError> {
-    Table::read(scenario, blocks)?.map_or(Ok(()), |table| table.cells(u64::MAX).map(drop))
+pub(crate) fn validate(scenario: &crate::scenario::Scenario) -> Result<(), TableError> {
+    Table::read(scenario)?.map_or(Ok(()), |table| table.cells(u64::MAX).map(drop))
 }
 
 /// The message for an input that declares no table.

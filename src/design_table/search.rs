@@ -6,7 +6,6 @@ use stdx::{Phrase, Say, phrase};
 use super::cell::Cell;
 use super::declaration::{Table, TableError};
 use crate::explore::{self, Exploration, ExplorationView, FoundRun, Progress, SearchFacts, Story};
-use crate::scenario::blocks::Blocks;
 use crate::scenario::{Language, Scenario};
 use crate::timeline::{BranchId, Timeline};
 
@@ -22,12 +21,6 @@ pub(crate) struct Verdict {
     pub(super) narrower_scope: Option<&'static str>,
     /// The shortest run to the violation, and the scenario that it continues.
     pub(super) run: Option<(FoundRun, Scenario)>,
-}
-
-/// A cell's failing run, which keeps the table beside it.
-pub(crate) struct CellRun {
-    scenario: Scenario,
-    blocks: Blocks,
 }
 
 pub(crate) struct TableSearch {
@@ -121,8 +114,8 @@ impl TableSearch {
             .map(|[design, circumstance]| format!("{design} · {circumstance}"))
     }
 
-    /// The run of a violated cell. It opens where the search began.
-    pub fn run(&self, index: usize) -> Result<Option<CellRun>, Phrase> {
+    /// The run of a violated cell. It opens where the search began, and has the table among its blocks.
+    pub fn run(&self, index: usize) -> Result<Option<Scenario>, Phrase> {
         let Some((run, start)) = self.verdict(index).and_then(|it| it.run.as_ref()) else {
             return Ok(None);
         };
@@ -133,7 +126,19 @@ impl TableSearch {
         let is_same =
             (own.protocol, &own.config.definition) == (start.protocol, &start.config.definition);
         let protocol = self.table.protocol_line().filter(|_| !is_same);
-        Ok(Some(CellRun { scenario, blocks: self.table.blocks.for_cell(own, protocol.as_deref()) }))
+        scenario.blocks = self.table.blocks.for_cell(own, protocol.as_deref());
+        Ok(Some(scenario))
+    }
+
+    /// The link to the run of a violated cell.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn link(&self, index: usize) -> Result<Option<String>, Phrase> {
+        use crate::scenario::link::{self, Link};
+        let Some(scenario) = self.run(index)? else { return Ok(None) };
+        let timeline = opened(&scenario)?;
+        let end =
+            crate::timeline::Moment { branch: BranchId(0), index: timeline.length(BranchId(0)) };
+        Ok(Some(link::encode(&Link { scenario, recorded: Some(timeline.record(end)) })))
     }
 
     /// The sentence for a decided cell whose verdict is not the expected one.
@@ -225,23 +230,6 @@ impl Verdict {
 
     fn undecided(conclusion: Conclusion, states: u64) -> Self {
         Verdict { conclusion, states, property: None, narrower_scope: None, run: None }
-    }
-}
-
-impl CellRun {
-    #[cfg(any(test, target_arch = "wasm32"))]
-    pub fn text(&self) -> String {
-        self.blocks.print_with(&self.scenario)
-    }
-
-    #[cfg(not(target_arch = "wasm32"))]
-    pub fn link(&self) -> Result<String, Phrase> {
-        use crate::scenario::link::{self, Link};
-        let timeline = opened(&self.scenario)?;
-        let end =
-            crate::timeline::Moment { branch: BranchId(0), index: timeline.length(BranchId(0)) };
-        let link = Link { scenario: self.scenario.clone(), recorded: Some(timeline.record(end)) };
-        Ok(link::encode_with_blocks(&link, &self.blocks))
     }
 }
 

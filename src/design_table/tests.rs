@@ -5,7 +5,6 @@ use stdx::conclusion::Outcome::{self, Holds, Inconclusive, Violated};
 use super::{Table, TableError, TableSearch};
 use crate::explore::{self, SearchFacts};
 use crate::page::session::Session;
-use crate::scenario::blocks::Blocks;
 use crate::scenario::{link, presets, text, transcript};
 
 const PAXOS: &str = "protocol paxos\nnodes 3\nbudget operations 1\n\
@@ -16,7 +15,7 @@ const PAXOS: &str = "protocol paxos\nnodes 3\nbudget operations 1\n\
 const CACHE: &str = include_str!("../../examples/cache.py");
 
 fn try_open(source: &str) -> Result<TableSearch, TableError> {
-    let table = Table::read(&text::parse(source).unwrap(), &Blocks::of_text(source))?;
+    let table = Table::read(&text::parse(source).unwrap())?;
     TableSearch::new(table.expect("a table"), 1_000_000)
 }
 
@@ -114,18 +113,19 @@ fn a_cells_run_fails_and_has_the_same_table() {
         design Paxos: protocol paxos; without durable-promise; budget operations 1 crashes 1\n";
     for source in [PAXOS, others, &of_source(CACHE)] {
         let search = searched(source);
-        let runs: Vec<_> =
-            (0..search.cells.len()).filter_map(|it| search.run(it).unwrap()).collect();
+        let runs: Vec<_> = (0..search.cells.len())
+            .filter_map(|it| search.run(it).unwrap().zip(search.link(it).unwrap()))
+            .collect();
         assert!(!runs.is_empty());
-        for run in runs {
-            let (opened, blocks) = link::decode_with_blocks(&run.link().unwrap()).unwrap();
+        for (run, packed) in runs {
+            let opened = link::decode(&packed).unwrap();
             let report = transcript::report(&opened.scenario);
             assert!(
                 report.failures.is_empty() && report.lines.iter().any(|it| it.contains("VIOLATED"))
             );
-            let session = Session::from_text(&run.text()).unwrap();
+            let session = Session::from_text(&text::print(&run)).unwrap();
             assert!(!session.has_play());
-            for text in [blocks.print_with(&opened.scenario), session.text()] {
+            for text in [text::print(&opened.scenario), session.text()] {
                 let (mut again, mut former) = (try_open(&text).unwrap(), try_open(source).unwrap());
                 former
                     .cells
@@ -156,7 +156,7 @@ fn the_table_follows_a_change_of_the_setup() {
 
 #[test]
 fn a_cells_run_passes_settings_and_switched_rules_on_to_its_table() {
-    let run = searched(PAXOS).run(3).unwrap().unwrap().text();
+    let run = text::print(&searched(PAXOS).run(3).unwrap().unwrap());
     let changed = Session::from_text(&run).unwrap().changed("seed 7").unwrap();
     assert!(
         try_open(&changed).unwrap().cells.iter().all(|(cell, _)| cell.scenario.config.seed == 7)

@@ -14,4 +14,4 @@ pub(crate) mod target;
 pub use foreign::are_ours;
 pub use names::protocol;
 #[cfg(not(target_arch = "wasm32"))]
-pub use resolve::{blocks_in, check_address, run_in};
+pub use resolve::{check_address, run_in};

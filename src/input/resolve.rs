@@ -10,7 +10,6 @@ use super::names::no_such;
 use super::target::Target;
 use crate::course::{self, Item, Task};
 use crate::protocols::{self, REGISTRY};
-use crate::scenario::blocks::Blocks;
 use crate::scenario::comparison::{Comparison, QUESTIONS};
 use crate::scenario::link::address::Address;
 use crate::scenario::link::script::Script;
@@ -39,19 +38,6 @@ pub fn run_in(kind: Kind, text: &str) -> Result<Link, Phrase> {
     run.ok_or_else(|| {
         "the address shows several runs; open one of them in the playground and share it".into()
     })
-}
-
-/// The moves and challenges of the run that [`run_in`] finds.
-pub fn blocks_in(kind: Kind, text: &str) -> Blocks {
-    let blocks = match Target::in_file(kind, text).map(|found| found.0) {
-        Ok(Target::Packed(packed)) => {
-            link::decode_with_blocks(&packed).ok().map(|(_, blocks)| blocks)
-        }
-        Ok(Target::Text(source)) => Some(Blocks::of_text(&source)),
-        Ok(Target::BuiltIn(id)) => presets::find(&id).map(|preset| Blocks::of_text(preset.text)),
-        _ => None,
-    };
-    blocks.unwrap_or_default()
 }
 
 /// The run that an address names; `None` for a valid address without a run, such as a lesson.

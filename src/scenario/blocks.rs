@@ -1,7 +1,7 @@
 //! The blocks of a scenario's text: its moves, challenges, setbacks and jobs, and its table of designs.
 //!
-//! They change no run, so they are no part of a [`Scenario`]. They travel beside the
-//! scenario as text, which `course::play` and `design_table` read.
+//! A [`Scenario`] holds them as text. Only `course::play` and `design_table` parse that text, so their
+//! parsers are not in the page's first load.
 
 use super::line_reader::{Line, Lines, Parsed};
 use super::{Scenario, Step, TextError, parse, print, program};
@@ -32,12 +32,19 @@ impl BlockKind {
 pub(crate) type BlockLines<'a> = (Line<'a>, Vec<Line<'a>>);
 
 /// The blocks of a scenario. A block is a keyword's line with the further indented lines after it.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, Eq)]
 pub struct Blocks {
     /// Lines outside blocks are blank, so that errors have the line numbers of the scenario.
     text: String,
     /// A bit for each [`BlockKind`] in the text.
     kinds: u8,
+}
+
+/// Blocks are equal wherever they stood in their scenarios' texts.
+impl PartialEq for Blocks {
+    fn eq(&self, other: &Self) -> bool {
+        self.printed() == other.printed()
+    }
 }
 
 /// Tells the lines of blocks from the other lines of a text.
@@ -69,7 +76,7 @@ impl BlockScanner {
 
 impl Blocks {
     /// The blocks in a scenario's text.
-    pub fn of_text(scenario: &str) -> Self {
+    pub(crate) fn of_text(scenario: &str) -> Self {
         let (plain, mut scanner) = (text_file::plain(scenario), BlockScanner::default());
         let (mut text, mut kinds) = (String::new(), 0);
         for line in Lines::of(program::split(&plain).0) {
@@ -112,29 +119,6 @@ impl Blocks {
         all
     }
 
-    /// The scenario with the setup and the steps of its `start` block, if it has one.
-    pub(crate) fn start(&self, scenario: &Scenario) -> Parsed<Scenario> {
-        let mut starts = self.of_kind(BlockKind::Start).into_iter();
-        let Some((mut heading, mut body)) = starts.next() else { return Ok(scenario.clone()) };
-        if let Some((second, _)) = starts.next() {
-            return second.error_here("a scenario has at most one `start`");
-        }
-        heading.accept("start");
-        heading.end()?;
-        // A cell's run may have another protocol than its table. Moves need that of the run.
-        let has_protocol = !self.has(BlockKind::Play)
-            && body.first().is_some_and(|line| line.peek() == Some("protocol"));
-        let lines = body.iter().map(Line::text).collect::<Vec<_>>().join("\n");
-        let text = if has_protocol { lines } else { with_lines(scenario, &lines) };
-        if !has_protocol {
-            body.insert(0, heading.clone());
-        }
-        parse::parse(&text).map_err(|error| {
-            let line = (error.line as usize).checked_sub(1).and_then(|index| body.get(index));
-            TextError { line: line.unwrap_or(&heading).number_of_line(), column: 1, ..error }
-        })
-    }
-
     /// The blocks for a cell's run: the table, and a `start` block with the table's scenario. `protocol` is
     /// that scenario's first line, if the run has another protocol.
     pub(crate) fn for_cell(&self, start: &Scenario, protocol: Option<&str>) -> Blocks {
@@ -161,30 +145,55 @@ impl Blocks {
         }
         printed
     }
+}
 
-    /// The text of a scenario with these blocks.
-    pub fn print_with(&self, scenario: &Scenario) -> String {
-        let text = print::print(scenario);
-        let end = program::split(&text).0.trim_end().len() + 1;
-        [&text[..end], &self.printed(), &text[end..]].concat()
+impl Scenario {
+    /// The run for which the blocks were written: that of the `start` block, or else the scenario's own.
+    pub(crate) fn start(&self) -> Parsed<Scenario> {
+        let mut starts = self.blocks.of_kind(BlockKind::Start).into_iter();
+        let Some((mut heading, mut body)) = starts.next() else { return Ok(self.without_blocks()) };
+        if let Some((second, _)) = starts.next() {
+            return second.error_here("a scenario has at most one `start`");
+        }
+        heading.accept("start");
+        heading.end()?;
+        // A cell's run may have another protocol than its table. Moves need that of the run.
+        let has_protocol = !self.blocks.has(BlockKind::Play)
+            && body.first().is_some_and(|line| line.peek() == Some("protocol"));
+        let lines = body.iter().map(Line::text).collect::<Vec<_>>().join("\n");
+        let text = if has_protocol { lines } else { with_lines(self, &lines) };
+        if !has_protocol {
+            body.insert(0, heading.clone());
+        }
+        parse::parse(&text).map_err(|error| {
+            let line = (error.line as usize).checked_sub(1).and_then(|index| body.get(index));
+            TextError { line: line.unwrap_or(&heading).number_of_line(), column: 1, ..error }
+        })
     }
 
-    /// The blocks for a scenario that was derived from `original`. They were written for the original
-    /// setup and steps, so a `start` block keeps those.
-    pub fn carried_over(&self, original: &Scenario, derived: &Scenario) -> Blocks {
-        if self.is_empty()
-            || self.has(BlockKind::Start)
-            || start_block(original) == start_block(derived)
-        {
-            return self.clone();
-        }
-        Blocks::of_text(&format!("{}\n{}", self.text, start_block(original)))
+    /// The same run without moves, challenges or a table.
+    pub(crate) fn without_blocks(&self) -> Scenario {
+        Scenario { blocks: Blocks::default(), ..self.clone() }
+    }
+
+    /// This scenario with the blocks of the one that it was derived from. They were written for the
+    /// original setup and steps, so a `start` block keeps those.
+    pub(crate) fn with_blocks_of(mut self, original: &Scenario) -> Scenario {
+        let blocks = &original.blocks;
+        let still_fit = blocks.is_empty()
+            || blocks.has(BlockKind::Start)
+            || start_block(original) == start_block(&self);
+        self.blocks = match still_fit {
+            true => blocks.clone(),
+            false => Blocks::of_text(&format!("{}\n{}", blocks.text, start_block(original))),
+        };
+        self
     }
 }
 
 pub(super) fn start_block(scenario: &Scenario) -> String {
-    let (title, about) = Default::default();
-    let mut bare = Scenario { title, about, open_at: 0, ..scenario.clone() };
+    let (title, about, blocks) = Default::default();
+    let mut bare = Scenario { title, about, blocks, open_at: 0, ..scenario.clone() };
     bare.steps.retain(|step| !matches!(step, Step::Note(..) | Step::Expect(_)));
     let text = print::print(&bare);
     let lines = program::split(&text).0.lines().skip(1).filter(|line| !line.is_empty());

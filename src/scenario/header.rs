@@ -81,7 +81,7 @@ pub(super) fn header<'a>(
                     "{0} has no workload “{1}”; expected one of: {2}",
                     sheet.title,
                     name,
-                    names.join(", ")
+                    Phrase::choices(&names.join(", "))
                 ));
             };
             let (rest_min_ms, rest_max_ms) = workload::REST_MS;
@@ -216,7 +216,7 @@ pub(super) fn finish(scenario: &Scenario, places: HeaderPlaces) -> Parsed<()> {
         Err(SetupError::Disk { node, expected }) => {
             let place = places.disks.into_iter().rev().find(|(of, _)| *of == node);
             let place = place.map_or(beginning, |(_, place)| place);
-            Err(TextError { message: phrase!("expected {0}", expected), ..place })
+            Err(TextError { message: phrase!("expected {0}", Phrase::choices(&expected)), ..place })
         }
         Err(error) => {
             let message = error.said();

@@ -102,13 +102,14 @@ impl<'a> Line<'a> {
 
     #[inline(never)]
     fn mismatch(&self, expected: &dyn Say) -> TextError {
-        let message = phrase!("expected {0}, found “{1}”", expected.said(), self.read_last());
+        let message =
+            phrase!("expected {0}, found “{1}”", Phrase::choices(expected), self.read_last());
         self.fault_read_last(message)
     }
 
     /// An error at the word read last: no such thing has that name.
     pub(crate) fn no_such<T>(&self, thing: &str, names: &[&str]) -> Parsed<T> {
-        let (name, names) = (self.read_last(), names.join(", "));
+        let (name, names) = (self.read_last(), Phrase::choices(&names.join(", ")));
         let message = phrase!("there is no {0} “{1}”; expected one of: {2}", thing, name, names);
         Err(self.fault_read_last(message))
     }
@@ -157,7 +158,8 @@ impl<'a> Line<'a> {
                 self.next += 1;
                 Ok(word)
             }
-            None => self.error_here(phrase!("expected {0}, but the line ends", expected.said())),
+            None => self
+                .error_here(phrase!("expected {0}, but the line ends", Phrase::choices(expected))),
         }
     }
 
@@ -248,7 +250,7 @@ impl<'a> Line<'a> {
                 "there is no {0} “{1}”; expected one of: {2}",
                 "site",
                 name,
-                names.join(", ")
+                Phrase::choices(&names.join(", "))
             )),
         }
     }

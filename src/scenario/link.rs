@@ -34,7 +34,6 @@
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
-use super::blocks::Blocks;
 use super::bounds::LINK_CHARS_MAX;
 use super::{Scenario, text};
 use stdx::wording::counted;
@@ -99,12 +98,7 @@ pub struct Recorded {
 /// It may be longer than [`LINK_CHARS_MAX`], and then [`decode`] refuses it: compare before you
 /// offer it to anyone.
 pub fn encode(link: &Link) -> String {
-    encode_with_blocks(link, &Blocks::default())
-}
-
-/// As [`encode`], with the scenario's moves and challenges.
-pub fn encode_with_blocks(link: &Link, blocks: &Blocks) -> String {
-    sealed(content::write(link, blocks))
+    sealed(content::write(link))
 }
 
 /// Any content in a link's envelope: version, length, compression and checksum.
@@ -133,15 +127,11 @@ fn sealed_with(packed: Vec<u8>, flags: u8) -> String {
 /// # Errors
 /// A link that was cut off or altered anywhere, or that does not hold a valid scenario.
 pub fn decode(text: &str) -> Result<Link, LinkError> {
-    decode_with_blocks(text).map(|(link, _)| link)
-}
-
-/// As [`decode`], with the scenario's moves and challenges.
-pub(crate) fn decode_with_blocks(text: &str) -> Result<(Link, Blocks), LinkError> {
     let invalid = |what| LinkError::Invalid { what };
-    let (link, blocks) = content::read(&unsealed(text)?).map_err(invalid)?;
-    check(&link.scenario).map_err(invalid)?;
-    Ok((link, blocks))
+    let link = content::read(&unsealed(text)?).map_err(invalid)?;
+    // A mistake in the blocks is reported by their readers, and the run still opens.
+    check(&link.scenario.without_blocks()).map_err(invalid)?;
+    Ok(link)
 }
 
 /// The inverse of [`sealed`].

@@ -12,7 +12,7 @@ use crate::world::{ClientConditions, Config, LinkConditions, Schedule};
 use stdx::sorted_map::SortedMap;
 use stdx::{Phrase, Say, phrase};
 
-pub mod blocks;
+pub(crate) mod blocks;
 pub(crate) mod comparison;
 pub mod expect;
 mod header;
@@ -29,6 +29,7 @@ pub(crate) mod sites;
 pub mod text;
 pub mod transcript;
 
+pub use blocks::Blocks;
 pub use expect::Expectation;
 pub(crate) use header::budget as read_budget;
 pub(crate) use parse::is_header_word;
@@ -143,6 +144,8 @@ pub struct Scenario {
     pub open_at: u64,
     /// The steps, in order.
     pub steps: Vec<Step>,
+    /// Its moves, challenges and table of designs. They change no run.
+    pub blocks: Blocks,
 }
 
 /// One line of what happens.
@@ -253,6 +256,7 @@ impl Scenario {
             budget: None,
             open_at: 0,
             steps: Vec::new(),
+            blocks: Blocks::default(),
         }
     }
 

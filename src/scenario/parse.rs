@@ -1,6 +1,6 @@
 //! Text to scenario. Every error says where, what was found and what was expected.
 
-use super::blocks::BlockScanner;
+use super::blocks::{BlockScanner, Blocks};
 use super::bounds::{STEP_ACTIONS_MAX, STEPS_MAX, TEXT_BYTES_MAX};
 use super::expect::Expectation;
 use super::header::{HeaderPlaces, finish, header};
@@ -99,7 +99,13 @@ fn parse_of(
     let mut step_lines = Vec::new();
     let mut blocks = BlockScanner::default();
     for mut line in lines.map(|line| line.with_sites(&sites)) {
-        if line.is_empty() || blocks.classify(&line).is_some() {
+        if line.is_empty() {
+            continue;
+        }
+        if blocks.classify(&line).is_some() {
+            if scenario.blocks.is_empty() {
+                scenario.blocks = Blocks::of_text(text);
+            }
             continue;
         }
         let keyword = line.word("a keyword")?;
@@ -115,12 +121,14 @@ fn parse_of(
                     phrase!(
                         "“{0}” is no keyword; expected {1}, or a step: {2}",
                         keyword,
-                        HEADERS,
-                        STEPS
+                        Phrase::choices(&HEADERS),
+                        Phrase::choices(&STEPS)
                     )
                 }
                 (false, true) => phrase!("`{0}` must come before the first step", keyword),
-                (false, false) => phrase!("“{0}” is no step; expected {1}", keyword, STEPS),
+                (false, false) => {
+                    phrase!("“{0}” is no step; expected {1}", keyword, Phrase::choices(&STEPS))
+                }
             });
         }
         line.end()?;
@@ -193,7 +201,11 @@ pub(crate) fn parse_steps(scenario: &Scenario, text: &str) -> Parsed<Vec<Step>> 
     let (mut line, mut steps) = (Line::new(1, text).with_sites(sites), Vec::new());
     let keyword = line.word("a step")?;
     if !step(&mut line, keyword, &mut steps, scenario.sheet(), &scenario.config)? {
-        return line.error(phrase!("“{0}” is no step; expected {1}", keyword, STEPS));
+        return line.error(phrase!(
+            "“{0}” is no step; expected {1}",
+            keyword,
+            Phrase::choices(&STEPS)
+        ));
     }
     line.end()?;
     match steps.iter().find_map(|step| unknown_participant(&scenario.config, step)) {
@@ -454,13 +466,15 @@ fn invocation(line: &mut Line<'_>, sheet: &Sheet) -> Parsed<ActionKind> {
                 "{0} supports no {1}; expected one of: {2}",
                 sheet.title,
                 operation.kind().name,
-                names.join(", ")
+                Phrase::choices(&names.join(", "))
             ))
         }
         Ok(operation) => Ok(ActionKind::Invoke { client, node: to, operation }),
-        Err(expected) => {
-            line.error(phrase!("expected {0}, found “{1}”", expected, words.join(" ")))
-        }
+        Err(expected) => line.error(phrase!(
+            "expected {0}, found “{1}”",
+            Phrase::choices(&expected),
+            words.join(" ")
+        )),
     }
 }
 
@@ -558,7 +572,7 @@ fn expectation(line: &mut Line<'_>, sheet: &Sheet, config: &Config) -> Parsed<Ex
                     return line.error(phrase!(
                         "there is no consistency model “{0}”; expected one of: {1}",
                         name,
-                        names.join(", ")
+                        Phrase::choices(&names.join(", "))
                     ));
                 }
             }
@@ -569,7 +583,13 @@ fn expectation(line: &mut Line<'_>, sheet: &Sheet, config: &Config) -> Parsed<Ex
             None if client(word).is_some() => {
                 return line.error(phrase!("expected `reply {0}` and a result", word));
             }
-            None => return line.error(phrase!("expected {0}; found “{1}”", FORMS, word)),
+            None => {
+                return line.error(phrase!(
+                    "expected {0}; found “{1}”",
+                    Phrase::choices(&FORMS),
+                    word
+                ));
+            }
         },
     })
 }

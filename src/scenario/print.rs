@@ -23,6 +23,7 @@ pub fn print(scenario: &Scenario) -> String {
         lines.push(String::new());
     }
     lines.extend(scenario.steps.iter().map(|step| step_line(sheet, sites, step).to_string()));
+    lines.extend(scenario.blocks.printed().lines().map(str::to_owned));
     lines.extend(program::lines(scenario));
     lines.push(String::new());
     lines.join("\n")

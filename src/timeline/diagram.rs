@@ -14,7 +14,8 @@ pub struct EventRecord {
     pub code: ActionCode,
     /// The sender of a message, or the node, client or rule that the action is about.
     pub first: i32,
-    /// The receiver of a message, a timer, the node asked, or whether the rule holds now.
+    /// Depending on the action: a message's receiver, a timer's id, the node that a client asks, or 1 if a
+    /// rule is switched on.
     pub second: i32,
     /// The kind of message, or the operator's command.
     pub kind: i32,

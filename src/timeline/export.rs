@@ -14,9 +14,10 @@ impl Timeline {
     /// The run up to a moment as a scenario that unfolds to exactly the same actions.
     ///
     /// The scenario's own steps are kept as far as the run follows them. Beyond, what happened by
-    /// itself becomes `at` or `step`, and what somebody did stands as it is.
+    /// itself becomes `at` or `step`, and what somebody did stands as it is. The scenario's blocks are left
+    /// out, because they were written for its own steps; see [`Scenario::with_blocks_of`].
     pub fn export(&self, moment: Moment) -> Scenario {
-        let mut scenario = self.scenario.clone();
+        let mut scenario = self.scenario.without_blocks();
         scenario.steps.clear();
         let mut index = 0;
         for (end, step) in self.steps_until(moment.branch, moment.index) {
@@ -53,7 +54,7 @@ impl Timeline {
             self.write_actions(moment.branch, index..end, &mut steps);
             index = end;
         }
-        Scenario { steps, ..self.scenario.clone() }
+        Scenario { steps, ..self.scenario.without_blocks() }
     }
 
     /// Adds steps that unfold to exactly these actions of a branch.

@@ -23,7 +23,7 @@ mod script;
 mod shown;
 mod successors;
 
-pub(crate) use cause::{Cause, Code};
+pub use cause::{Cause, Code};
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use failure::violated_goal;
 pub use failure::violated_property;
@@ -96,6 +96,7 @@ impl Analysis {
             );
         }
         let open = |scenario| Timeline::open(scenario).map_err(|error| error.said());
+        let scenario = &scenario.without_blocks();
         let timeline = open(scenario.clone())?;
         let (failure, length) = Failure::find(&timeline, property)?;
         if length > STEPS_MAX {
@@ -265,16 +266,6 @@ impl Analysis {
     /// The steps and messages of the run at this place of [`Report::runs`].
     pub fn events(&self, run: usize) -> &Events {
         &self.runs[run].events
-    }
-
-    /// The rule with which a replay of that run avoids the violation.
-    pub fn remedy(&self, run: usize) -> Option<&Remedy> {
-        self.runs[run].remedy.as_ref()
-    }
-
-    /// The cause of that run's violation; `None` until it is known, which is before any curve.
-    pub(crate) fn cause(&self, run: usize) -> Option<&Cause> {
-        self.runs[run].cause.as_ref()
     }
 
     /// The term, ballot or view of the acting node after each step of that run; empty for a long run.

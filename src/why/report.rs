@@ -5,6 +5,8 @@
 use serde::Serialize;
 use stdx::Phrase;
 
+use super::{Cause, Remedy};
+
 /// What is known about a violation so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyReport"))]
@@ -61,18 +63,19 @@ pub struct RunReport {
     pub search_model: Phrase,
     /// The rules that were off, each at the step where it would have decided.
     pub missing_rules: Vec<MissingRule>,
-    #[serde(skip)]
-    pub(super) turning_step: Option<u32>,
+    /// The step of the largest jump, by the factor of its rise.
+    pub turning_step: Option<u32>,
+    /// The rule with which a replay of the run avoids the violation.
+    #[cfg_attr(test, ts(skip))]
+    pub remedy: Option<Remedy>,
+    /// The cause of the violation; `None` until it is known, which is before any curve.
+    #[cfg_attr(test, ts(skip))]
+    pub cause: Option<Cause>,
 }
 
+#[cfg(target_arch = "wasm32")]
 impl RunReport {
-    /// The step of the largest jump, by the factor of its rise.
-    pub fn turning_step(&self) -> Option<u32> {
-        self.turning_step
-    }
-
     /// The same report without the curve and all that follows from it.
-    #[cfg(target_arch = "wasm32")]
     pub(crate) fn without_sample(&self) -> Self {
         let (curve, jumps, distances, no_escape_from, turning_step) = Default::default();
         RunReport {
@@ -162,14 +165,8 @@ pub struct Events {
     pub steps: Vec<Event>,
     /// The messages, in the order in which they were sent.
     pub messages: Vec<Message>,
-    pub(super) roles: Vec<String>,
-}
-
-impl Events {
-    /// The role that a design declares for the node of a lane.
-    pub fn role(&self, lane: usize) -> Option<&str> {
-        self.roles.get(lane).map(String::as_str)
-    }
+    /// The role that a design declares for the node of each lane; empty without roles.
+    pub roles: Vec<String>,
 }
 
 /// One step.
@@ -188,24 +185,14 @@ pub struct Event {
     pub is_stopped: bool,
     /// True if it is in the causal past of the violation.
     pub is_cause: bool,
-    pub(super) is_choice: bool,
-    pub(super) changes: Vec<String>,
+    /// True if the step only sets an outcome. The step that makes the choice names the outcome.
+    pub is_choice: bool,
+    /// The changed parts of a design's nested values: `s[3]["version"] 1 → 2`. If the step changes several
+    /// nodes, all changes of each.
+    pub changes: Vec<String>,
     /// The other lanes that an action on `everyone` has changed, each with its label.
     #[serde(skip)]
     pub(super) others: Vec<(usize, Phrase)>,
-}
-
-impl Event {
-    /// True if the step only sets an outcome. The step that makes the choice names the outcome.
-    pub fn is_choice(&self) -> bool {
-        self.is_choice
-    }
-
-    /// The changed parts of a design's nested values: `s[3]["version"] 1 → 2`. If the step changes several
-    /// nodes, all changes of each.
-    pub fn changes(&self) -> &[String] {
-        &self.changes
-    }
 }
 
 /// A message. It is in the causal past if the step of its arrival is.

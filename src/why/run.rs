@@ -260,6 +260,8 @@ impl Run {
                 .futures
                 .fault_model(repeats_after, self.timeline.world().config().is_design()),
             turning_step,
+            remedy: self.remedy.clone(),
+            cause: self.cause.clone(),
             jumps,
             suspect,
             no_escape_from: lost.map(|share| share.step).filter(|step| *step < length),

@@ -59,7 +59,7 @@ impl Say for SetupError {
     fn said(&self) -> Phrase {
         match self {
             SetupError::Disk { node, expected } => {
-                phrase!("the disk of {0}: expected {1}", node, expected)
+                phrase!("the disk of {0}: expected {1}", node, Phrase::choices(&expected))
             }
             SetupError::Refused(reason) => reason.said(),
             SetupError::NotLoaded(id) => format!("the code of {id} is not loaded").into(),

@@ -10,7 +10,6 @@ use std::time::Duration;
 use crate::common::command::{complains, concise, ends, json, playground};
 use crate::common::scratch::Scratch;
 use crate::common::tier::sample;
-use consensus_playground::internals::scenario::blocks::Blocks;
 use consensus_playground::internals::scenario::{presets, text};
 use serde_json::Value;
 
@@ -60,7 +59,7 @@ fn a_link_shows_the_canonical_text_and_runs_alike() {
         let link = ends(0, &["link", &file], None);
         let link = link.trim_end();
         assert!(link.starts_with("#v1."), "{link}");
-        let canonical = Blocks::of_text(preset.text).print_with(&text::parse(preset.text).unwrap());
+        let canonical = text::print(&text::parse(preset.text).unwrap());
         assert_eq!(ends(0, &["show", link], None), canonical, "{}", preset.id);
         assert_eq!(ends(0, &["show", &link[1..]], None), canonical, "bare");
         // This scenario leaves every action to the user, and an empty run is inconclusive.

@@ -13,7 +13,7 @@ fn preset(name: &str) -> Scenario {
 }
 
 fn largest_jump(run: &RunReport) -> u32 {
-    run.turning_step().unwrap()
+    run.turning_step.unwrap()
 }
 
 /// The last state of a scenario, after a round trip through its text.
@@ -298,7 +298,10 @@ fn a_rule_is_blamed_only_if_a_replay_with_it_avoids_the_violation() {
         let steps =
             format!("nodes 1\npace by-hand\nwithout quiet cap\ncommand n1 add\ncommand n1 {last}");
         let analysis = analysed(&written(&steps, source), 20);
-        (analysis.remedy(0).map(|it| (it.rule.clone(), it.step)), given(&analysis).summary)
+        (
+            analysis.report().runs.remove(0).remedy.map(|it| (it.rule, it.step)),
+            given(&analysis).summary,
+        )
     };
     let (remedy, summary) = blamed("add");
     assert_eq!(remedy, Some(("cap".to_owned(), Some(2))));

@@ -37,7 +37,7 @@ fn an_early_cause_is_named_whatever_exposes_it() {
                  {rounds}{trigger}"
             );
             let run = given(&analysed(&written(&steps, BACKUP), 60));
-            assert_eq!(run.turning_step(), Some(1), "{cause}, {trigger}: {run:?}");
+            assert_eq!(run.turning_step, Some(1), "{cause}, {trigger}: {run:?}");
             assert!(run.fault_model.as_str().contains("later faults"), "{run:?}");
         }
     }
@@ -52,7 +52,10 @@ def action_work():
         if not rule('unlock') and my.jobs == 3: my.locked = True
 def eventually_always_free(nodes): return not nodes[0].locked";
     let steps = format!("pace by-hand\nwithout unlock\n{}loop", "action n1 work\n".repeat(12));
-    assert_eq!(analysed(&written(&steps, source), 4).remedy(0).unwrap().step, Some(3));
+    assert_eq!(
+        analysed(&written(&steps, source), 4).report().runs.remove(0).remedy.unwrap().step,
+        Some(3)
+    );
 }
 
 #[test]
@@ -61,7 +64,7 @@ fn futures_do_not_escape_by_an_action_that_need_not_happen() {
 def action_submit(): my.batch = (my.batch + 1) % 4
 def eventually_flushed(nodes): return nodes[0].batch == 0";
     let run = given(&analysed(&written("pace by-hand\naction n1 submit\nloop", source), 20));
-    assert_eq!((run.turning_step(), run.no_escape_from), (Some(1), Some(1)));
+    assert_eq!((run.turning_step, run.no_escape_from), (Some(1), Some(1)));
 }
 
 #[test]

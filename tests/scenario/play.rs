@@ -1,19 +1,18 @@
 //! The blocks of a scenario: their syntax, their conditions, and the check of challenges.
 
 use consensus_playground::internals::course::{reached, validate_blocks, verify_blocks};
-use consensus_playground::internals::scenario::blocks::Blocks;
-use consensus_playground::internals::scenario::{presets, text};
+use consensus_playground::internals::scenario::{link, presets, text};
 use consensus_playground::internals::timeline::{BranchId, Timeline};
 
 fn complaints(source: &str) -> Vec<String> {
-    let found = verify_blocks(&text::parse(source).unwrap(), &Blocks::of_text(source));
+    let found = verify_blocks(&text::parse(source).unwrap());
     found.iter().map(ToString::to_string).collect()
 }
 
 #[test]
 fn every_built_in_goal_needs_the_user_and_is_reached_by_its_solution() {
     let mut all = presets::all();
-    all.retain(|preset| !Blocks::of_text(preset.text).is_empty());
+    all.retain(|preset| !text::parse(preset.text).unwrap().blocks.is_empty());
     assert!(all.len() >= 42);
     for preset in all {
         assert_eq!(complaints(preset.text), [""; 0], "{}", preset.id);
@@ -57,8 +56,7 @@ fn a_mistake_in_a_block_has_its_line_and_what_was_expected() {
         ),
     ] {
         let source = format!("protocol raft\n{blocks}");
-        let error =
-            validate_blocks(&text::parse(&source).unwrap(), &Blocks::of_text(&source)).unwrap_err();
+        let error = validate_blocks(&text::parse(&source).unwrap()).unwrap_err();
         assert!(
             error.line == line && error.message.as_str().contains(expected),
             "{blocks}: {error}"
@@ -70,10 +68,24 @@ fn a_mistake_in_a_block_has_its_line_and_what_was_expected() {
 fn blocks_change_no_run_and_are_printed_before_the_source_code() {
     let source = "\tprotocol written\r\n\tmove m\r\n\t\ttitle M\r\n\r\n\t\tcrash n1\r\n\tcrash n2\r\n\
                   \tprogram\r\n\tstart = 1\r\n\tdef on_start():\r\n\t    pass\r\n";
-    let printed = Blocks::of_text(source).print_with(&text::parse(source).unwrap());
+    let printed = text::print(&text::parse(source).unwrap());
     let expected =
         "protocol written\n\ncrash n2\n\nmove m\n title M\n crash n1\n\nprogram\nstart = 1\n";
     assert!(printed.starts_with(expected), "{printed}");
+}
+
+#[test]
+fn a_text_and_a_link_keep_the_blocks_and_a_derived_run_does_not() {
+    let scenario = text::parse("protocol raft\nmove m\n title M\n crash n1\ncrash n2").unwrap();
+    assert_ne!(
+        scenario,
+        text::parse("protocol raft\nmove m\n title M\n crash n3\ncrash n2").unwrap()
+    );
+    assert_eq!(text::parse(&text::print(&scenario)).unwrap(), scenario);
+    let packed = link::encode(&link::Link { scenario: scenario.clone(), recorded: None });
+    assert_eq!(link::decode(&packed).unwrap().scenario, scenario);
+    let timeline = Timeline::open(scenario).unwrap();
+    assert!(timeline.export(timeline.cursor()).blocks.is_empty());
 }
 
 #[test]

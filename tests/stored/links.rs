@@ -2,8 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use consensus_playground::internals::scenario::blocks::Blocks;
-use consensus_playground::internals::scenario::link::{Link, decode, encode, encode_with_blocks};
+use consensus_playground::internals::scenario::link::{Link, decode, encode};
 use consensus_playground::internals::scenario::{presets, text};
 use consensus_playground::internals::timeline::{BranchId, Moment, Timeline};
 
@@ -38,7 +37,7 @@ fn record_links(folder: &Path, files: &[PathBuf]) {
         let branch = BranchId(0);
         let end = Moment { branch, index: timeline.length(branch) };
         let link = Link { scenario, recorded: Some(timeline.record(end)) };
-        let link = encode_with_blocks(&link, &Blocks::of_text(preset.text));
+        let link = encode(&link);
         if !kept.contains(&link) {
             lines += &format!("{}\t{link}\n", preset.id);
         }

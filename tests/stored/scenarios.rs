@@ -2,7 +2,6 @@
 //! open a scenario.
 
 use consensus_playground::internals::course::{validate_blocks, verify_blocks};
-use consensus_playground::internals::scenario::blocks::Blocks;
 use consensus_playground::internals::scenario::{presets, text, transcript};
 
 use super::is_recording;
@@ -44,16 +43,16 @@ fn stored_scenario_texts_still_run() {
         let scenario = text::parse(source).unwrap_or_else(|error| panic!("{id}: {error}"));
         let report = transcript::report(&scenario);
         assert!(report.failures.is_empty(), "{id}: {:?}", report.failures);
-        let blocks = Blocks::of_text(source);
-        assert!(report.expectations > 0 || !blocks.is_empty(), "{id} checks nothing");
-        if !blocks.is_empty() {
-            validate_blocks(&scenario, &blocks).unwrap_or_else(|error| panic!("{id}: {error}"));
-            playable.push((id, scenario, blocks));
+        let has_blocks = !scenario.blocks.is_empty();
+        assert!(report.expectations > 0 || has_blocks, "{id} checks nothing");
+        if has_blocks {
+            validate_blocks(&scenario).unwrap_or_else(|error| panic!("{id}: {error}"));
+            playable.push((id, scenario));
         }
     }
     assert!(playable.len() >= 43);
-    for (id, scenario, blocks) in sample(playable) {
-        let complaints = verify_blocks(&scenario, &blocks);
+    for (id, scenario) in sample(playable) {
+        let complaints = verify_blocks(&scenario);
         assert!(complaints.is_empty(), "{id}: {complaints:?}");
     }
 }

@@ -198,6 +198,9 @@ test("the words that an error offers to type are not translated", async () => {
     ["set foo 1", "heartbeat"],
     ["workload foo", "log"],
     ["expect foo", "refused"],
+    ["without foo", "pre-vote"],
+    ["expect history foo holds", "causal"],
+    ["network foo", "loss"],
   ]) {
     const offersThem = ({ phrase }) => {
       const said = translator.translated(phrase);

@@ -227,19 +227,7 @@ export class Translator {
       // A template of signs alone needs no entry.
       if (LETTER.test(template)) return english;
     }
-    const said = template.includes("expected") ? values.map((value) => this.#withChoices(value)) : values;
-    return filled(chinese ?? template, (hole) => this.#text(said[Number(hole)] ?? ""));
-  }
-
-  /**
-   * The single words in a list of what an error expects are to be typed, so they become data.
-   * @param {Phrase} value
-   * @returns {Phrase}
-   */
-  #withChoices(value) {
-    if (typeof value === "string" || !value.separator || this.#entry(value.english)) return value;
-    const typed = (/** @type {Phrase} */ member) => (inEnglish(member).includes(" ") ? member : inEnglish(member));
-    return { ...value, values: value.values?.map(typed) };
+    return filled(chinese ?? template, (hole) => this.#text(values[Number(hole)] ?? ""));
   }
 
   /**

@@ -277,7 +277,14 @@ impl Parser<'_> {
 
     fn unexpected<T>(&self, expected: &str) -> Checked<T> {
         self.refused()?;
-        problem(self.spot(), phrase!("expected {0}, found {1}", expected, self.peek().shown()))
+        problem(
+            self.spot(),
+            phrase!(
+                "expected {0}, found {1}",
+                stdx::Phrase::choices(&expected),
+                self.peek().shown()
+            ),
+        )
     }
 
     /// Refuses a word of Python that the language lacks.

@@ -46,6 +46,8 @@ enum Form {
     Excerpt,
     /// A user's key or value, which is never translated.
     Data,
+    /// Words to type, which are translated together or not at all.
+    Choices,
 }
 
 // The constructors are not inlined: each call then adds only its words and a list of values to a module.
@@ -77,6 +79,16 @@ impl Phrase {
     /// A user's key or value, which stays as it is even if a word of the protocol is spelled alike.
     pub fn data(text: &str) -> Phrase {
         Phrase::composed(text.to_owned(), Form::Data, Vec::new())
+    }
+
+    /// What an error offers to type, such as `site, rule or heal`. A page translates the members of other
+    /// lists one by one, and would offer words that the parser refuses.
+    #[inline(never)]
+    pub fn choices(expected: &dyn Say) -> Phrase {
+        match expected.said() {
+            Phrase::Plain(text) => Phrase::composed(text, Form::Choices, Vec::new()),
+            composed => composed,
+        }
     }
 
     /// Phrases with a separator between them, such as `, ` or ` · `.

@@ -32,7 +32,7 @@ pub fn execute(arguments: &LinkArguments) -> Result<Ending, Diagnostic> {
     let timeline = run.timeline()?;
     let end = Moment { branch: BranchId(0), index: timeline.length(BranchId(0)) };
     let link = Link { scenario: run.playable(), recorded: Some(timeline.record(end)) };
-    let link = link::encode_with_blocks(&link, &run.blocks);
+    let link = link::encode(&link);
     let (name, length) = (&run.name, link.len());
     if length > LINK_CHARS_MAX {
         return Err(format!(

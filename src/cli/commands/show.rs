@@ -5,6 +5,7 @@ use serde_json::json;
 
 use crate::cli::options::RunOptions;
 use crate::cli::{Diagnostic, Ending, output, report, say};
+use crate::scenario::text;
 
 const AFTER_HELP: &str = "\
 Examples:
@@ -23,7 +24,7 @@ pub struct ShowArguments {
 
 pub fn execute(arguments: &ShowArguments) -> Result<Ending, Diagnostic> {
     let run = arguments.run.read()?;
-    let printed = run.blocks.print_with(&run.scenario);
+    let printed = text::print(&run.scenario);
     if arguments.json {
         let recorded = run.recorded.map(|recorded| {
             json!({

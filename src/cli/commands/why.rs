@@ -16,7 +16,7 @@ use crate::cli::{Diagnostic, Ending, output, report, say};
 use crate::scenario::link::{self, Link};
 use crate::scenario::{Scenario, text};
 use crate::why::{
-    Analysis, Cause, Code, Escape, Events, FUTURES_MAX, Options, Remedy, Report, RunReport, picture,
+    Analysis, Cause, Code, Escape, Events, FUTURES_MAX, Options, Report, RunReport, picture,
 };
 
 /// The units of work between two checks for Ctrl-C.
@@ -79,7 +79,7 @@ pub fn execute(arguments: &WhyArguments) -> Result<Ending, Diagnostic> {
     }
     // The curves take far longer than the answer.
     if is_explained && !arguments.json {
-        print_answer(&analysis, &analysis.report(), 0);
+        print_answer(&analysis.report(), 0);
     }
     let is_done = is_explained && work(&mut analysis, &|it| it.advance(SLICE_WORK));
     let results = analysis.report();
@@ -115,7 +115,7 @@ fn closest_escape(
     first: &RunReport,
     step: Option<u32>,
 ) -> Result<Option<(Escape, String)>, Diagnostic> {
-    let step = step.or(analysis.cause(0).and_then(Cause::last_chance)).unwrap_or(first.length);
+    let step = step.or(first.cause.as_ref().and_then(Cause::last_chance)).unwrap_or(first.length);
     let Some(escape) = analysis.escape(0, step) else { return Ok(None) };
     let link = link_of(text::parse(escape.text.as_str()).map_err(|error| error.to_string())?);
     Ok(Some((escape, link)))
@@ -123,11 +123,8 @@ fn closest_escape(
 
 fn to_json(analysis: &Analysis, results: &Report, escape: Option<(Escape, String)>) -> Value {
     let mut object = json!(results);
-    for (index, run) in results.runs.iter().enumerate() {
-        object["runs"][index]["turningStep"] = json!(run.turning_step());
+    for index in 0..results.runs.len() {
         object["runs"][index]["events"] = json!(analysis.events(index));
-        object["runs"][index]["remedy"] = json!(analysis.remedy(index));
-        object["runs"][index]["cause"] = json!(analysis.cause(index));
         object["runs"][index]["link"] = json!(link_of(analysis.scenario(index).clone()));
     }
     object["escape"] = Value::Null;
@@ -138,8 +135,9 @@ fn to_json(analysis: &Analysis, results: &Report, escape: Option<(Escape, String
     object
 }
 
-fn print_answer(analysis: &Analysis, results: &Report, index: usize) {
-    let (run, cause) = (&results.runs[index], analysis.cause(index));
+fn print_answer(results: &Report, index: usize) {
+    let run = &results.runs[index];
+    let cause = run.cause.as_ref();
     if results.runs.len() > 1 {
         let name = if run.is_reduced { "reduced" } else { "whole" };
         say!("== The {name} run: {}", counted(run.length, "step"));
@@ -149,7 +147,7 @@ fn print_answer(analysis: &Analysis, results: &Report, index: usize) {
         print_code(code);
     }
     run.reason.as_str().lines().for_each(|line| say!("{line}"));
-    if let Some(remedy) = analysis.remedy(index) {
+    if let Some(remedy) = &run.remedy {
         say!("The rule: {}", remedy.text);
         say!("{}", remedy.outcome);
     }
@@ -172,9 +170,9 @@ fn print_code(code: &Code) {
 fn print_details(analysis: &Analysis, results: &Report, escape: Option<(Escape, String)>) {
     for (index, run) in results.runs.iter().enumerate() {
         if index > 0 {
-            print_answer(analysis, results, index);
+            print_answer(results, index);
         }
-        print_sample(run, analysis.events(index), analysis.remedy(index), index == 0);
+        print_sample(run, analysis.events(index), index == 0);
         if run.is_reduced {
             say!("Replay: {}", replay_command(link_of(analysis.scenario(index).clone())));
         }
@@ -211,7 +209,8 @@ fn link_of(scenario: Scenario) -> String {
     link::encode(&Link { scenario, recorded: None })
 }
 
-fn print_sample(run: &RunReport, events: &Events, remedy: Option<&Remedy>, has_table: bool) {
+fn print_sample(run: &RunReport, events: &Events, has_table: bool) {
+    let remedy = run.remedy.as_ref();
     say!("Sample: {}. {}.", run.sample, run.fault_model);
     if run.is_rare {
         say!("For most of the run, random futures almost never fail.");
@@ -220,7 +219,7 @@ fn print_sample(run: &RunReport, events: &Events, remedy: Option<&Remedy>, has_t
         print_table(run, events);
     }
     for jump in &run.jumps {
-        let is_main = run.jumps.len() > 1 && run.turning_step() == Some(jump.step);
+        let is_main = run.jumps.len() > 1 && run.turning_step == Some(jump.step);
         let mark = if is_main { " (the turning step)" } else { "" };
         say!(
             "Jump at step {}{mark}, from {}% to {}%: {}",
@@ -246,7 +245,7 @@ fn print_table(run: &RunReport, events: &Events) {
             run.search_model
         );
     }
-    let role = |(lane, name)| Some(format!("{name} {}", events.role(lane)?));
+    let role = |(lane, name)| Some(format!("{name} {}", events.roles.get(lane)?));
     let roles: Vec<String> = events.lanes.iter().enumerate().filter_map(role).collect();
     if !roles.is_empty() {
         say!("Roles: {}.", roles.join(", "));
@@ -263,7 +262,7 @@ fn print_table(run: &RunReport, events: &Events) {
             distance.map(|it| format!("{}{}", if it.is_exact { "" } else { "≤ " }, it.steps));
         let event = share.step.checked_sub(1).map(|place| &events.steps[place as usize]);
         let text = match event {
-            Some(event) if event.is_choice() => continue,
+            Some(event) if event.is_choice => continue,
             Some(event) => format!("{} {}", if event.is_cause { '*' } else { ' ' }, event.text),
             None => "  start".to_owned(),
         };
@@ -273,7 +272,7 @@ fn print_table(run: &RunReport, events: &Events) {
             share.percent(),
             distance.unwrap_or_default()
         );
-        let changes = event.map(|event| event.changes().join(" · ")).unwrap_or_default();
+        let changes = event.map(|event| event.changes.join(" · ")).unwrap_or_default();
         if !text.contains(&changes) {
             say!("{:indent$}{changes}", "", indent = EVENT_COLUMN + width);
         }

@@ -123,10 +123,9 @@ pub fn read(source: &str) -> Result<Assignment, TextError> {
     let (scenario, start) = scenario(&markup, &source, task.number)?;
     let usual = Request::usual(start.scenario()).plan;
     let budget = match markup.first("budget") {
-        Some(line) => usual
-            .budget
-            .changed_by(line.value)
-            .or_else(|expected| error(line.number, phrase!("expected {0}", expected)))?,
+        Some(line) => usual.budget.changed_by(line.value).or_else(|expected| {
+            error(line.number, phrase!("expected {0}", stdx::Phrase::choices(&expected)))
+        })?,
         None => usual.budget,
     };
     let chinese = markup.first("task.zh").unwrap_or(task);

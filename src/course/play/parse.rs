@@ -5,7 +5,7 @@ use super::{Assignment, Block, Play, Words};
 use crate::course::condition::validate;
 use crate::course::goal::THEN;
 use crate::course::parse::{split_language, words};
-use crate::scenario::blocks::{BlockKind, Blocks};
+use crate::scenario::blocks::BlockKind;
 use crate::scenario::expect::require_checker;
 use crate::scenario::line_reader::{Line, Parsed};
 use crate::scenario::{Scenario, Step, text};
@@ -22,8 +22,8 @@ impl Play {
     ///
     /// # Errors
     /// The first mistake, with its line.
-    pub fn read(scenario: &Scenario, blocks: &Blocks) -> Parsed<Self> {
-        let (start, groups) = (blocks.start(scenario)?, blocks.of_kind(BlockKind::Play));
+    pub fn read(scenario: &Scenario) -> Parsed<Self> {
+        let (start, groups) = (scenario.start()?, scenario.blocks.of_kind(BlockKind::Play));
         if let Some(line) = groups.iter().flat_map(|(_, body)| body).nth(LINES_MAX) {
             return line
                 .error(phrase!("the blocks of a scenario have at most {0} lines", LINES_MAX));

@@ -3,7 +3,6 @@
 use super::*;
 use crate::model::action::ActionKind;
 use crate::model::ids::NodeId;
-use crate::scenario::blocks::Blocks;
 use crate::scenario::presets;
 use crate::world::World;
 use stdx::stable_hash::hash_of;
@@ -109,7 +108,7 @@ impl<'a> Solved<'a> {
 
 /// The unrelated faults after which a goal stays open, and the number of all unrelated faults.
 fn missed_ticks(name: &str, source: &str) -> (Vec<String>, usize) {
-    let play = Play::read(&text::parse(source).unwrap(), &Blocks::of_text(source)).unwrap();
+    let play = Play::read(&text::parse(source).unwrap()).unwrap();
     let (mut missed, mut unrelated) = (Vec::new(), 0);
     for challenge in &play.challenges {
         let solved = Solved::new(&play, challenge);

@@ -213,9 +213,9 @@ impl Request {
             (self.named, self.is_only) = (plan.properties, true);
         }
         let done = match option {
-            "budget" => {
-                self.set_budget(value).map_err(|expected| phrase!("expected {0}", expected))
-            }
+            "budget" => self
+                .set_budget(value)
+                .map_err(|expected| phrase!("expected {0}", Phrase::choices(&expected))),
             "allow" if kind_of_offer(value) != BudgetedEvent::Operation => {
                 add_acts(plan, scenario, value)
             }
@@ -294,7 +294,7 @@ const OPTIONS: [&str; 15] = [
 ];
 
 fn unknown(what: &str, known: &[&str], found: &str) -> Phrase {
-    phrase!("expected {0} ({1}), found “{2}”", what, known.join(", "), found)
+    phrase!("expected {0} ({1}), found “{2}”", what, Phrase::choices(&known.join(", ")), found)
 }
 
 fn number(word: &str, what: &str) -> Result<u32, Phrase> {

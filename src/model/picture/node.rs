@@ -81,7 +81,7 @@ impl NodePicture {
         NodePicture::default().with_log(log_length, entries)
     }
 
-    /// The end of the log, or else the newest values as entries.
+    /// The last entries of the log. For a node without a log, its newest stored values stand in for them.
     pub(crate) fn last_entries(&self) -> Vec<Entry> {
         if self.log_length > 0 {
             return self.entries[self.entries.len().saturating_sub(DEFAULT_ENTRIES_MAX)..].to_vec();

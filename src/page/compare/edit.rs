@@ -139,7 +139,7 @@ pub fn split_header(scenario: &Scenario) -> (String, String) {
         budget: None,
         open_at: 0,
         steps: Vec::new(),
-        ..scenario.clone()
+        ..scenario.without_blocks()
     };
     header.config.workload = None;
     let (printed, config) = (text::print(&header), &header.config);

@@ -91,8 +91,9 @@ impl ActionRequest {
                 Input::operation => {
                     let text = self.operation.as_deref().unwrap_or_default();
                     let words: Vec<&str> = text.split_whitespace().collect();
-                    inputs.operation = Operation::parse(&words)
-                        .map_err(|expected| phrase!("expected {0}, found “{1}”", expected, text))?;
+                    inputs.operation = Operation::parse(&words).map_err(|expected| {
+                        phrase!("expected {0}, found “{1}”", Phrase::choices(&expected), text)
+                    })?;
                 }
                 Input::command => inputs.command = small(self.command, "a command")?,
                 Input::argument => inputs.argument = need_node(self.argument, "argument")?,

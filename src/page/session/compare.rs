@@ -70,28 +70,29 @@ impl Session {
     /// # Errors
     /// The fault in the line, or in the scenario that it makes.
     pub fn changed(&self, line: &str) -> Result<String, SessionError> {
-        let scenario = with_line(self.timeline.scenario(), line)?;
+        let mut scenario = with_line(self.timeline.scenario(), line)?;
         // What is wrong later in a costly run shows when the text is opened, in slices.
         Timeline::begin(scenario.clone())
             .and_then(|mut timeline| timeline.unfold(ANSWER_WORK_MAX))
             .map_err(|error| SessionError::text(phrase!("“{0}”: {1}", line, error)))?;
         // Moves were written for the former setup, but a table of designs follows the change.
-        Ok(match self.has_play() {
-            true => self.text_of(&scenario),
-            false => {
-                self.table_with_line(line).unwrap_or(self.blocks.clone()).print_with(&scenario)
-            }
-        })
+        if self.has_play() {
+            return Ok(self.text_of(scenario));
+        }
+        if let Some(blocks) = self.table_with_line(line) {
+            scenario.blocks = blocks;
+        }
+        Ok(text::print(&scenario))
     }
 
     /// The blocks of a cell's run, with a header line changed in the table's own scenario too.
     fn table_with_line(&self, line: &str) -> Option<Blocks> {
         let run = self.timeline.scenario();
-        let start = self.blocks.start(run).ok().filter(|_| self.blocks.has(BlockKind::Start))?;
+        let start = run.start().ok().filter(|_| run.blocks.has(BlockKind::Start))?;
         // The run's `without` line has the rules of its own cell too.
         let fits = (start.protocol, &start.config.definition)
             == (run.protocol, &run.config.definition)
             && !line.starts_with("without");
-        Some(self.blocks.for_cell(&with_line(&start, line).ok().filter(|_| fits)?, None))
+        Some(run.blocks.for_cell(&with_line(&start, line).ok().filter(|_| fits)?, None))
     }
 }

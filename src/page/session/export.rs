@@ -1,40 +1,35 @@
 //! The open run as a text, a link or a query.
 
 use super::{ANSWER_WORK_MAX, Session, SessionError};
-use crate::scenario::Scenario;
-use crate::scenario::blocks::{BlockKind, Blocks};
+use crate::scenario::blocks::BlockKind;
 use crate::scenario::bounds::{LINK_CHARS_MAX, STEPS_MAX};
 use crate::scenario::link::{self, Link};
+use crate::scenario::{Scenario, text};
 use stdx::phrase;
 
 impl Session {
     /// True if the scenario has moves, challenges, setbacks or jobs.
     pub(crate) fn has_play(&self) -> bool {
-        self.blocks.has(BlockKind::Play)
-    }
-
-    /// The moves and challenges for a scenario that was derived from this run.
-    pub(super) fn blocks_for(&self, derived: &Scenario) -> Blocks {
-        self.blocks.carried_over(self.timeline.scenario(), derived)
+        self.timeline.scenario().blocks.has(BlockKind::Play)
     }
 
     /// The text of a scenario that was derived from this run, with the run's moves and challenges.
-    pub(super) fn text_of(&self, derived: &Scenario) -> String {
-        self.blocks_for(derived).print_with(derived)
+    pub(super) fn text_of(&self, derived: Scenario) -> String {
+        text::print(&derived.with_blocks_of(self.timeline.scenario()))
     }
 
     /// The run of the present branch, to its end, opened at the present moment.
     fn whole(&self) -> Scenario {
         let mut scenario = self.export(self.branch_end());
         scenario.open_at = self.timeline.cursor().index;
-        scenario
+        scenario.with_blocks_of(self.timeline.scenario())
     }
 
     /// The present branch as text.
     pub fn text(&self) -> String {
         let mut scenario = self.export(self.branch_end());
         scenario.open_at = self.timeline.scenario().open_at;
-        self.text_of(&scenario)
+        self.text_of(scenario)
     }
 
     /// A link to the present branch opened at this moment, or to the run up to this moment only.
@@ -48,7 +43,7 @@ impl Session {
         } else {
             let mut scenario = self.export(moment);
             scenario.open_at = moment.index;
-            scenario
+            scenario.with_blocks_of(self.timeline.scenario())
         };
         let steps = scenario.steps.len();
         if steps > STEPS_MAX {
@@ -57,8 +52,7 @@ impl Session {
             return Err(SessionError::new("bound", "too-long", message));
         }
         let recorded = Some(self.timeline.record_within(moment, ANSWER_WORK_MAX));
-        let blocks = self.blocks_for(&scenario);
-        let link = link::encode_with_blocks(&Link { scenario, recorded }, &blocks);
+        let link = link::encode(&Link { scenario, recorded });
         if link.len() > LINK_CHARS_MAX {
             let chars = link.len();
             let message = phrase!(
@@ -73,6 +67,6 @@ impl Session {
 
     /// The readable form of the present run, where it loses nothing.
     pub fn query(&self) -> Option<String> {
-        link::to_query(&self.whole()).filter(|_| self.blocks.is_empty())
+        link::to_query(&self.whole())
     }
 }

@@ -91,10 +91,11 @@ impl Session {
         picture.changed = world.changed_by_shared_action().map(|node| node.0).collect();
         picture.has_sites = !world.sites().is_empty();
         picture.has_source = world.config().source().is_some();
-        picture.is_table = self.blocks.has(BlockKind::Table);
+        picture.is_table = self.timeline.scenario().blocks.has(BlockKind::Table);
         picture.has_table = picture.is_table
             || world.config().code().is_some_and(|code| code.program().designs().is_some());
-        picture.is_cell = picture.has_table && self.blocks.has(BlockKind::Start);
+        picture.is_cell =
+            picture.has_table && self.timeline.scenario().blocks.has(BlockKind::Start);
         picture.client_cuts = client_cuts(world);
         self.add_callouts(&mut picture);
         picture

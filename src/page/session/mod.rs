@@ -64,7 +64,6 @@ pub use writing::{ProtocolText, TextProblem, protocol_text, shipped_text};
 use crate::model::ids::{ClientId, MessageId, NodeId};
 #[cfg(target_arch = "wasm32")]
 use crate::model::view::NodeView;
-use crate::scenario::blocks::Blocks;
 use crate::scenario::{Language, Words, print_network_of, print_workload};
 use crate::timeline::{BranchId, Moment, Timeline};
 use crate::world::bounds::ACTION_WORK_MAX;
@@ -76,7 +75,6 @@ use stdx::{Phrase, Say, phrase};
 pub struct Session {
     timeline: Timeline,
     divergence: Option<Phrase>,
-    pub(super) blocks: Blocks,
     /// The state of `play.rs`. Its type is hidden, so that the code which drops it is not in the first load.
     #[cfg(any(test, target_arch = "wasm32"))]
     play: Option<Box<dyn std::any::Any>>,
@@ -100,7 +98,6 @@ impl Session {
         Session {
             timeline,
             divergence: None,
-            blocks: Blocks::default(),
             #[cfg(any(test, target_arch = "wasm32"))]
             play: None,
             #[cfg(any(test, target_arch = "wasm32"))]

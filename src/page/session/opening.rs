@@ -1,7 +1,6 @@
 //! Opening a run: at once, or in slices between which a page answers and the user can stop it.
 
 use super::{Session, SessionError};
-use crate::scenario::blocks::Blocks;
 use crate::scenario::link::{self, Link, Recorded};
 use crate::scenario::{Scenario, text};
 use crate::timeline::{OpenError, Timeline};
@@ -56,18 +55,14 @@ impl Session {
     /// Reads a text. The session is of use once [`Session::replay`] is over or stopped.
     pub(crate) fn begin_text(source: &str) -> Result<Self, SessionError> {
         let (scenario, lines) = text::parse_with_lines(source)?;
-        let mut session =
-            Self::begin(scenario, Opening { kind: "text", lines, ..Opening::default() })?;
-        session.blocks = Blocks::of_text(source);
-        Ok(session)
+        Self::begin(scenario, Opening { kind: "text", lines, ..Opening::default() })
     }
 
     /// As [`Session::begin_text`], for a link.
     pub(crate) fn begin_link(source: &str) -> Result<Self, SessionError> {
-        let (Link { scenario, recorded }, blocks) = link::decode_with_blocks(source)?;
+        let Link { scenario, recorded } = link::decode(source)?;
         let opening = Opening { kind: "link", recorded, ..Opening::default() };
         let mut session = Self::begin(scenario, opening)?;
-        session.blocks = blocks;
         if let Some(recorded) = &session.opening.recorded {
             session.timeline.take_notes_for(recorded);
         }

@@ -72,7 +72,7 @@ impl Session {
             Some(state) => state,
             None => {
                 let scenario = self.timeline.scenario();
-                let play = Play::read(scenario, &self.blocks)?;
+                let play = Play::read(scenario)?;
                 let challenges =
                     play.challenges.iter().filter(|_| scenario.config.nodes <= TILED_NODES_MAX);
                 let trackers = challenges.map(|it| it.tracker(scenario).ok()).collect();
@@ -149,7 +149,7 @@ impl Session {
             let (mut scenario, Words { en, zh }) =
                 (play.solution(challenge, &|| None)?, challenge.title.clone());
             scenario.title = Language::ALL.into_iter().zip([en, zh]).collect();
-            Ok(session.text_of(&scenario))
+            Ok(session.text_of(scenario))
         })
     }
 }

@@ -165,7 +165,7 @@ impl Session {
             ));
         };
         let steps = Vec::from_iter(steps.chunks_exact(2).map(|step| (step[0], step[1].into())));
-        Ok(self.text_of(&scenario.with_scripted_steps((*level).into(), &steps, (*shown).into())))
+        Ok(self.text_of(scenario.with_scripted_steps((*level).into(), &steps, (*shown).into())))
     }
 
     /// The scenario of the form for a new run. Fields that are absent keep the protocol's defaults.

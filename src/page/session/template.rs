@@ -4,7 +4,7 @@ use super::SessionError;
 use crate::model::action::ActionKind;
 use crate::model::ids::NodeId;
 use crate::model::operation::TRANSFER;
-use crate::scenario::blocks::{Blocks, with_lines};
+use crate::scenario::blocks::with_lines;
 use crate::scenario::line_reader::node;
 use crate::scenario::{Scenario, Step, run, text};
 use crate::timeline::Timeline;
@@ -75,7 +75,7 @@ pub(super) fn from_template(source: &str, chosen: &[String]) -> Result<String, S
         );
     }
     scenario.open_at = if template.open_at > 0 { world.step() } else { 0 };
-    Ok(Blocks::of_text(source).carried_over(&template, &scenario).print_with(&scenario))
+    Ok(text::print(&scenario.with_blocks_of(&template)))
 }
 
 /// A step's line with the last node in place of the nodes from the index `first_replaced` on.

@@ -162,9 +162,9 @@ impl Session {
             Some(scenario) => (scenario, None),
             None => carried_over(&old, definition),
         };
+        let scenario = scenario.with_blocks_of(self.timeline.scenario());
         let mut session = Session::of(Timeline::begin(scenario).map_err(unopened)?);
         session.opening.left_out = left_out;
-        session.blocks = self.blocks_for(session.timeline.scenario());
         Ok(session)
     }
 

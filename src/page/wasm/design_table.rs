@@ -9,7 +9,6 @@ use super::{plain, thrown};
 use crate::design_table::{Table, TableError, TableSearch};
 use crate::page::fields::Fields;
 use crate::page::session::SessionError;
-use crate::scenario::blocks::Blocks;
 use crate::scenario::text::parse;
 
 /// The limit of each cell. A page has less memory than the command line.
@@ -43,7 +42,7 @@ pub fn table_answer(fields: &str, text: &str) -> Result<JsValue, JsValue> {
         }
         let answer = match fields.get("request") {
             "scenario" => match search.run(number("cell") as usize) {
-                Ok(run) => plain(&run.map(|run| run.text())),
+                Ok(run) => plain(&run.as_ref().map(crate::scenario::text::print)),
                 Err(why) => Err(thrown(SessionError::text(why))),
             },
             _ => plain(&search.view()),
@@ -55,7 +54,7 @@ pub fn table_answer(fields: &str, text: &str) -> Result<JsValue, JsValue> {
 
 fn start(text: &str) -> Result<TableSearch, SessionError> {
     let wrong = |error: TableError| SessionError::text(error.with_line());
-    let table = Table::read(&parse(text)?, &Blocks::of_text(text)).map_err(wrong)?;
+    let table = Table::read(&parse(text)?).map_err(wrong)?;
     let table = table.ok_or_else(|| SessionError::text(crate::design_table::no_table()))?;
     TableSearch::new(table, STATES_MAX).map_err(wrong)
 }

@@ -12,7 +12,7 @@ use crate::page::fields::Fields;
 use crate::page::session::{Session, SessionError};
 use crate::scenario::text::{parse, print};
 use crate::timeline::Timeline;
-use crate::why::picture::diagram::{Answer, WhyDiagram};
+use crate::why::picture::diagram::WhyDiagram;
 use crate::why::{self, Analysis, Options, ShownViolation, picture};
 
 thread_local! {
@@ -110,10 +110,9 @@ fn answer(analysis: &mut Analysis, fields: Fields<'_>) -> Result<JsValue, JsValu
             };
             let events = analysis.events(run);
             if request == "diagram" {
-                let (cause, remedy) = (analysis.cause(run), analysis.remedy(run));
-                let answer = Answer { cause, remedy, epochs: &analysis.epochs(run) };
+                let epochs = analysis.epochs(run);
                 let report = if fields.is_on("chart") { report } else { &report.without_sample() };
-                let diagram = WhyDiagram::new(report, events, answer, number("width"), &translate);
+                let diagram = WhyDiagram::new(report, events, &epochs, number("width"), &translate);
                 return plain(&(diagram, untranslated.take()));
             }
             let picture = picture::svg(report, events, &translate);

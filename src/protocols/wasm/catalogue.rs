@@ -87,7 +87,10 @@ pub fn find(source: Source<'_>) -> Result<Definition, Phrase> {
     let (name, hash) = split(reference);
     let is_hash = |hash: &str| hash.len() == 64 && hash.bytes().all(|it| it.is_ascii_hexdigit());
     if !sheet::is_name(name) || !hash.is_none_or(is_hash) {
-        return Err(phrase!("expected {0}, or another module as NAME or NAME@SHA256", BUILT_IN));
+        return Err(phrase!(
+            "expected {0}, or another module as NAME or NAME@SHA256",
+            Phrase::choices(&BUILT_IN)
+        ));
     }
     let added = ADDED.lock().unwrap_or_else(PoisonError::into_inner);
     let mut builds = added.iter().rev().filter(|it| split(it.source()).0 == name).peekable();

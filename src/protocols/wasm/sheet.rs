@@ -166,6 +166,11 @@ fn model(name: &str) -> Result<Model, Phrase> {
 fn position(list: &str, name: &str, names: Vec<&str>) -> Result<usize, Phrase> {
     let found = names.iter().position(|known| *known == name);
     found.ok_or_else(|| {
-        phrase!("{0}: expected one of {1}, found “{2}”", list, names.join(", "), name)
+        phrase!(
+            "{0}: expected one of {1}, found “{2}”",
+            list,
+            Phrase::choices(&names.join(", ")),
+            name
+        )
     })
 }

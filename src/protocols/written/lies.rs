@@ -54,5 +54,9 @@ pub fn forge(cluster: &Cluster<'_, Written>, liar: NodeId, claim: &str) -> Resul
     let mut named: Vec<&str> = lies.iter().take(NAMED_MAX).map(|(known, _)| &**known).collect();
     named.extend((lies.len() > NAMED_MAX).then_some("…"));
     let named = named.join(", ");
-    Err(phrase!("{0} cannot make that message; expected one of: {1}", liar, named))
+    Err(phrase!(
+        "{0} cannot make that message; expected one of: {1}",
+        liar,
+        Phrase::choices(&named)
+    ))
 }

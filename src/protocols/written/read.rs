@@ -47,7 +47,7 @@ pub fn define(source: Source<'_>) -> Result<Definition, Fault> {
                 Err(at_start("this part of the core has not been fetched".into()))
             }
             None => {
-                let names = Vec::from_iter(examples::listed()).join(", ");
+                let names = Phrase::choices(&Vec::from_iter(examples::listed()).join(", "));
                 let message =
                     phrase!("there is no example “{0}”; expected one of: {1}", name, names);
                 Err(at_start(perhaps(name, examples::listed()).after(message)))
@@ -105,8 +105,12 @@ pub(super) fn budget(design: &Design) -> Result<Option<Budget>, Fault> {
     let mut text = format!("{budget},");
     for (kind, number, spot) in kinds {
         text += &format!("{}={number},", kind.replace('_', "-"));
-        let fault =
-            |expected| fault_of(Problem { spot: *spot, text: phrase!("expected {0}", expected) });
+        let fault = |expected| {
+            fault_of(Problem {
+                spot: *spot,
+                text: phrase!("expected {0}", Phrase::choices(&expected)),
+            })
+        };
         budget = Budget::parse(&text).map_err(fault)?;
     }
     Ok(Some(budget))
@@ -221,13 +225,17 @@ fn operation(handler: &Handler) -> Result<OperationKind, Fault> {
         return Err(fault(near.after(phrase!(
             "no client calls “{0}”; expected one of: {1}",
             name,
-            names
+            Phrase::choices(&names)
         ))));
     };
     if handler.inputs.len() != kind.parts.len() + 1 {
         let inputs: Vec<&str> = ["client"].iter().chain(kind.parts).copied().collect();
         let inputs = inputs.join(", ");
-        return Err(fault(phrase!("expected “def client_{0}({1}):”", kind.name, inputs)));
+        return Err(fault(phrase!(
+            "expected “def client_{0}({1}):”",
+            kind.name,
+            Phrase::choices(&inputs)
+        )));
     }
     Ok(*kind)
 }
@@ -236,8 +244,11 @@ fn promised(program: &Program, text: &str) -> Result<Option<Model>, Fault> {
     let Some(word) = program.constant(PROMISES) else { return Ok(None) };
     Model::of_id(word).map(Some).ok_or_else(|| {
         let names = MODELS.iter().map(|info| info.id).collect::<Vec<_>>().join(", ");
-        let message =
-            phrase!("there is no consistency model “{0}”; expected one of: {1}", word, names);
+        let message = phrase!(
+            "there is no consistency model “{0}”; expected one of: {1}",
+            word,
+            Phrase::choices(&names)
+        );
         Fault { line: line_naming(text, PROMISES), column: 1, message }
     })
 }

@@ -46,7 +46,7 @@ pub fn headers(
         return Err(phrase!(
             "“{0}”: expected a line that begins with {1}",
             line,
-            SHARED.join(", ")
+            Phrase::choices(&SHARED.join(", "))
         ));
     }
     let header = |side: &str| {

@@ -76,7 +76,7 @@ const FIELDS_KNOWN: u32 = (1 << 22) - 1;
 /// The most items in a list of the configuration.
 const ITEMS_MAX: usize = LINKS_MAX;
 
-pub(super) fn write(link: &Link, blocks: &Blocks) -> Vec<u8> {
+pub(super) fn write(link: &Link) -> Vec<u8> {
     let Link { scenario, recorded } = link;
     let (config, default) = (&scenario.config, &scenario.defaults());
     // Rules are stored as those that are off: one that a protocol gets later is on in old links.
@@ -181,8 +181,8 @@ pub(super) fn write(link: &Link, blocks: &Blocks) -> Vec<u8> {
             out.number(off.0);
         }
     }
-    if has(BLOCKS, !blocks.is_empty()) {
-        out.text(&blocks.printed());
+    if has(BLOCKS, !scenario.blocks.is_empty()) {
+        out.text(&scenario.blocks.printed());
     }
     if has(SITES, !config.sites.is_empty()) {
         write_sites(&mut out, &config.sites);
@@ -198,7 +198,7 @@ pub(super) fn write(link: &Link, blocks: &Blocks) -> Vec<u8> {
     whole.finish()
 }
 
-pub(super) fn read(bytes: &[u8]) -> Read<(Link, Blocks)> {
+pub(super) fn read(bytes: &[u8]) -> Read<Link> {
     let reader = &mut Reader::new(bytes);
     let protocol = reader.place("the protocol", REGISTRY)?;
     REGISTRY[usize::from(protocol)].ready().map_err(|error| error.said())?;
@@ -294,13 +294,15 @@ pub(super) fn read(bytes: &[u8]) -> Read<(Link, Blocks)> {
             Ok((node, RuleSet(reader.number("the rules that are off there", all.0)?)))
         })?;
     }
-    let blocks =
-        if has(BLOCKS) { reader.lines("the moves and challenges", TEXT_BYTES_MAX)? } else { "" };
+    if has(BLOCKS) {
+        scenario.blocks =
+            Blocks::of_text(reader.lines("the moves and challenges", TEXT_BYTES_MAX)?);
+    }
     if has(SITES) {
         scenario.config.sites = read_sites(reader)?;
     }
     match reader.rest().len() {
-        0 => Ok((Link { scenario, recorded }, Blocks::of_text(blocks))),
+        0 => Ok(Link { scenario, recorded }),
         count => Err(format!("after its end it has {} more", counted(count, "byte")).into()),
     }
 }

@@ -124,7 +124,10 @@ fn meaning(empty: &Scenario, name: &str, value: &str) -> Result<Meaning, LinkErr
                 Meaning::Line(format!("set {setting} {word}"))
             }
             None => {
-                return Err(wrong(name, &phrase!("unknown, expected one of: {0}", names(empty))));
+                return Err(wrong(
+                    name,
+                    &phrase!("unknown, expected one of: {0}", stdx::Phrase::choices(&names(empty))),
+                ));
             }
         },
     })
@@ -165,14 +168,15 @@ fn wrong(name: &str, what: impl Say) -> LinkError {
 }
 
 /// A scenario as a query without `?`; `None` where the query would lose something: a title, a
-/// description, steps, a place to open at, links, clocks or rules that differ, disks, or the protocol's own
-/// text.
+/// description, steps, blocks, a place to open at, links, clocks or rules that differ, disks, or the
+/// protocol's own text.
 pub fn to_query(scenario: &Scenario) -> Option<String> {
-    let Scenario { protocol: _, title, about, config, pace, budget, open_at, steps } = scenario;
+    let Scenario { protocol: _, title, about, config, pace, budget, open_at, steps, blocks } =
+        scenario;
     let words = title.len() + about.len();
     let parts = config.links.len() + config.clocks.len() + config.disks.len() + config.sites.len();
     let parts = parts + config.rules_off_at.len() + usize::from(config.definition.is_some());
-    if words + parts + steps.len() > 0 || *open_at > 0 {
+    if words + parts + steps.len() > 0 || *open_at > 0 || !blocks.is_empty() {
         return None;
     }
     let sheet = scenario.sheet();

@@ -18,7 +18,7 @@ const LINE_CHARS_MAX: usize = 160;
 /// The source code of one step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyCode"))]
-pub(crate) struct Code {
+pub struct Code {
     /// The handler's name.
     pub function: String,
     /// The number of the main line: the one that failed, lacked a rule, or had the main effect.

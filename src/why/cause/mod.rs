@@ -27,7 +27,7 @@ use super::script::kind_at;
 use crate::model::action::ActionKind;
 use crate::timeline::BranchId;
 use blame::{Blame, Window};
-pub(crate) use code::Code;
+pub use code::Code;
 use code::CodeReader;
 use race::Race;
 use turning_point::Evidence;
@@ -36,7 +36,7 @@ pub(super) use turning_point::TurningPoint;
 /// The answer to "why did it break?" for one run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Cause {
+pub struct Cause {
     /// The step to blame; that of the missing rule, if a replay confirms one.
     pub step: Option<u32>,
     /// Its source code; `None` for a built-in protocol.

@@ -106,7 +106,7 @@ fn found(source: &str) -> Option<Scenario> {
 
 fn explained(source: &str) -> (Analysis, Cause) {
     let analysis = analysed(&found(source).expect(source), 1);
-    let cause = analysis.cause(0).unwrap().clone();
+    let cause = analysis.report().runs.remove(0).cause.unwrap();
     (analysis, cause)
 }
 
@@ -251,7 +251,7 @@ def action_toss():\n  if my.count == 0 and not my.is_bad: my.is_bad = True
 def always_sound(nodes): return not (nodes[0].is_bad and nodes[0].count == 3)\n";
     let steps = format!("pace by-hand\naction n1 toss\n{}", "action n1 count\n".repeat(3));
     let analysis = analysed(&written(&steps, source), 1);
-    let cause = analysis.cause(0).unwrap();
+    let cause = analysis.report().runs.remove(0).cause.unwrap();
     assert_eq!((cause.step, cause.unavoidable_from, cause.is_exact), (Some(1), Some(1), false));
     assert!(cause.notes.last().unwrap().as_str().ends_with("This is a sample, not a proof."));
     assert!(given(&analysis).summary.as_str().starts_with("The main suspect is step 1, "));
@@ -275,7 +275,7 @@ fn the_graph_agrees_with_random_futures_on_generated_designs() {
     for source in (0..60).map(|seed| generate(RACES, seed)) {
         let Some(scenario) = found(&source) else { continue };
         let analysis = analysed(&scenario, 200);
-        let (run, cause) = (given(&analysis), analysis.cause(0).unwrap());
+        let (run, cause) = (given(&analysis), analysis.report().runs.remove(0).cause.unwrap());
         assert!(cause.is_exact, "{source}");
         assert_eq!(cause.unavoidable_from, run.no_escape_from, "{source}");
         turns.push(cause.unavoidable_from);

@@ -12,15 +12,6 @@ use super::lanes::{name_and_role, visible_lanes};
 use crate::why::report::{Distance, Events, Message, RunReport};
 use crate::why::{Cause, Code, Remedy};
 
-/// The results of an analysis that only the page's diagram shows.
-#[derive(Clone, Copy, Default)]
-pub(crate) struct Answer<'a> {
-    pub cause: Option<&'a Cause>,
-    pub remedy: Option<&'a Remedy>,
-    /// The term, ballot or view of the acting node after each step.
-    pub epochs: &'a [u64],
-}
-
 /// The answer, the causal past in lanes, and the share of failing futures on the same axis. All texts but
 /// those of `columns` are translated.
 #[derive(Serialize)]
@@ -144,13 +135,15 @@ struct Callout {
 }
 
 impl WhyDiagram {
+    /// `epochs` has the term, ballot or view of the acting node after each step.
     pub fn new(
         run: &RunReport,
         events: &Events,
-        Answer { cause, remedy, epochs }: Answer<'_>,
+        epochs: &[u64],
         axis_length: u32,
         translate: &dyn Fn(&Phrase) -> String,
     ) -> Self {
+        let (cause, remedy) = (run.cause.as_ref(), run.remedy.as_ref());
         let (lanes, right) = (&visible_lanes(events), axis_length.clamp(100, 8000) as i32);
         let axis = Axis::new(run, events, 0, right);
         let scene =

@@ -42,7 +42,8 @@ pub(super) fn name_and_role(
 ) -> (String, Option<String>) {
     let id = &events.lanes[lane];
     let name = if lane < events.nodes { translate(&id.into()) } else { id.clone() };
-    let role = events.role(lane).filter(|_| name == *id).map(|role| translate(&role.into()));
+    let role =
+        events.roles.get(lane).filter(|_| name == *id).map(|role| translate(&role.as_str().into()));
     (name, role)
 }
 

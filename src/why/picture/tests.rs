@@ -138,13 +138,7 @@ fn an_upper_bound_is_not_drawn_as_an_exact_distance() {
 #[test]
 fn the_diagram_of_a_long_run_is_small_and_keeps_its_decisive_steps() {
     let (run, events) = sample(100_000, 9, "appends");
-    let diagram = diagram::WhyDiagram::new(
-        &run,
-        &events,
-        diagram::Answer::default(),
-        1000,
-        &ToString::to_string,
-    );
+    let diagram = diagram::WhyDiagram::new(&run, &events, &[], 1000, &ToString::to_string);
     assert!(diagram.events.len() < 100 && diagram.ticks.len() <= 9 * 251 * 2);
     assert!(diagram.lanes.iter().all(|lane| lane.stops.len() <= 251));
     let at = |step| diagram.events.iter().find(|event| event.step == step).unwrap().at;
@@ -158,10 +152,8 @@ fn the_diagram_has_the_causal_past_the_ballots_and_the_step_of_the_rule() {
     let mut analysis = Analysis::new(&scenario, None, Options { futures: 1, seed: 1 }).unwrap();
     analysis.advance(u64::MAX);
     let (run, epochs) = (&analysis.report().runs[0], analysis.epochs(0));
-    let answer =
-        diagram::Answer { cause: analysis.cause(0), remedy: analysis.remedy(0), epochs: &epochs };
     let diagram =
-        diagram::WhyDiagram::new(run, analysis.events(0), answer, 1000, &ToString::to_string);
+        diagram::WhyDiagram::new(run, analysis.events(0), &epochs, 1000, &ToString::to_string);
     assert_eq!(
         Vec::from_iter(diagram.events.iter().map(|it| it.step)),
         [2, 3, 4, 9, 10, 11, 12, 16]

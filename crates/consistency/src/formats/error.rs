@@ -106,7 +106,10 @@ impl FileError {
 
     /// The error "expected …, found …", where `found` is a description such as "a list".
     pub(super) fn expected(line: u32, expected: impl Say, found: &str) -> Self {
-        FileError { line, message: phrase!("expected {0}, found {1}", expected, found) }
+        FileError {
+            line,
+            message: phrase!("expected {0}, found {1}", Phrase::choices(&expected), found),
+        }
     }
 
     /// The error "expected …, found …", where `found` is input text, which is quoted and truncated.

@@ -174,7 +174,7 @@ fn check_known(name: &Name, known: &[&str]) -> Checked<()> {
         None => perhaps(&name.text, known.iter().copied()).after(phrase!(
             "cannot import “{0}”; expected one of: {1}",
             name.text,
-            known.join(", ")
+            stdx::Phrase::choices(&known.join(", "))
         )),
     };
     problem(name.spot, text)

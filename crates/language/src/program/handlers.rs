@@ -6,6 +6,7 @@ use super::{BYTE_NAMES_MAX, Handler, MessageKind, NAMES_MAX, Program};
 use crate::problem::{Checked, Problems, Spot, problem};
 use crate::resolve::unknown_keyword;
 use crate::tree::{Builtin, Function, Input};
+use stdx::Phrase;
 use stdx::phrase;
 
 impl Program {
@@ -20,7 +21,7 @@ impl Program {
         if inputs.len() != kind.fields.len() {
             return problem(
                 *spot,
-                phrase!("expected “def {0}({1}):”", name, kind.fields.join(", ")),
+                phrase!("expected “def {0}({1}):”", name, Phrase::choices(&kind.fields.join(", "))),
             );
         }
         kind.obsolete = Some(number);
@@ -33,7 +34,7 @@ impl Program {
         let input_names = || inputs.iter().map(|input| Arc::clone(&input.text)).collect::<Vec<_>>();
         let needs = |count: usize, form: &str| match inputs.len() {
             found if found == count => Ok(()),
-            _ => problem(*spot, phrase!("expected “def {0}({1}):”", name, form)),
+            _ => problem(*spot, phrase!("expected “def {0}({1}):”", name, Phrase::choices(&form))),
         };
         if **name == *"on_start" {
             needs(0, "")?;

@@ -29,14 +29,14 @@ pub struct SentenceInputs<'a> {
 }
 
 impl<'a> EventFields<'a> {
-    /// From named values, and the message whose fields follow them.
+    /// The dictionary has the `entries` first, and then the kind and the fields of the `message`.
     pub fn new(entries: Vec<(&'a str, Value)>, message: Option<&'a Message>) -> Self {
         EventFields { entries, message }
     }
 }
 
 impl<'a> SentenceInputs<'a> {
-    /// From the event, the node before and after it, and what the node has sent.
+    /// `before` and `after` are the states of the acting node, and `sent` the messages that it sent.
     pub fn new(
         event: EventFields<'a>,
         [before, after]: [&'a Node; 2],
@@ -53,7 +53,10 @@ impl Program {
         if function.is_some_and(|it| it.inputs.iter().all(|input| INPUTS.contains(&&*input.text))) {
             return Ok(());
         }
-        problem(spot, phrase!("expected “def {0}({1}):”", name, INPUTS.join(", ")))
+        problem(
+            spot,
+            phrase!("expected “def {0}({1}):”", name, stdx::Phrase::choices(&INPUTS.join(", "))),
+        )
     }
 
     /// The function's result as the one root of a graph; `None` if there is no such function.

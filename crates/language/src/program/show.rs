@@ -89,7 +89,7 @@ impl Program {
                 let text = phrase!(
                     "“{0}” needs another word in the same “show(…)”; expected one of: {1}",
                     name.text,
-                    words.join(", ")
+                    stdx::Phrase::choices(&words.join(", "))
                 );
                 return problem(name.spot, text);
             }
@@ -279,7 +279,10 @@ impl Program {
 }
 
 pub(super) fn unknown<T>(word: &str, known: &[&str], spot: Spot) -> Checked<T> {
-    let text =
-        phrase!("“show(…)” does not know “{0}”; expected one of: {1}", word, known.join(", "));
+    let text = phrase!(
+        "“show(…)” does not know “{0}”; expected one of: {1}",
+        word,
+        stdx::Phrase::choices(&known.join(", "))
+    );
     problem(spot, perhaps(word, known.iter().copied()).after(text))
 }

@@ -260,7 +260,11 @@ impl Scope<'_, '_> {
         let Expression::Constant(Value::Text(word)) = &arguments[0] else {
             return problem(
                 *spot,
-                phrase!("expected “{0}({1})” with the name in quotation marks", name, form),
+                phrase!(
+                    "expected “{0}({1})” with the name in quotation marks",
+                    name,
+                    Phrase::choices(&form)
+                ),
             );
         };
         if builtin == Rule {

@@ -147,10 +147,16 @@ impl Tokens {
     pub fn expected(&self, expected: Phrase) -> Refusal {
         self.position().refuse(match (unmodelled::advice(self), self.peek()) {
             (Some(advice), _) => advice,
-            (None, Token::EOF) => phrase!("the statement ends here; expected {0}", expected),
+            (None, Token::EOF) => {
+                phrase!("the statement ends here; expected {0}", Phrase::choices(&expected))
+            }
             (None, token) => {
                 let found: String = token.to_string().chars().take(40).collect();
-                phrase!("“{0}” is unknown or not modelled here; expected {1}", found, expected)
+                phrase!(
+                    "“{0}” is unknown or not modelled here; expected {1}",
+                    found,
+                    Phrase::choices(&expected)
+                )
             }
         })
     }

@@ -12,7 +12,6 @@ use crate::cli::input::{Text, warn_of_rounding};
 use crate::course::{self, Finding};
 use crate::input::check_address;
 use crate::input::find::{self, Claim, Found, Survey, Unchecked};
-use crate::scenario::blocks::Blocks;
 use crate::scenario::link::Link;
 use crate::scenario::{TextError, program, text};
 
@@ -73,11 +72,10 @@ impl Checker<'_> {
         // A figure may show an anomaly, or have no steps at all. It only has to play as it is written.
         let replay = Replay::of(&scenario, recorded.as_ref());
         if replay.failures().next().is_none() {
-            let blocks = match &found.claim {
-                Claim::Text { text, .. } => Blocks::of_text(text),
-                _ => Blocks::default(),
-            };
-            if self.challenges(&scenario, &blocks, |line, text| locate(Some((line, 1)), text)) {
+            // Only the challenges that the document itself writes out are its author's to mend.
+            let is_address = matches!(found.claim, Claim::Address(_));
+            if is_address || self.challenges(&scenario, |line, text| locate(Some((line, 1)), text))
+            {
                 self.tally.valid("run");
             }
             return;

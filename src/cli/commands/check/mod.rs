@@ -28,7 +28,6 @@ use crate::cli::{Diagnostic, Ending, child, output};
 use crate::course::{Finding, assignment, verify_challenges};
 use crate::design_table::Table;
 use crate::input::check_address;
-use crate::scenario::blocks::Blocks;
 use crate::scenario::{Scenario, program};
 
 /// The default time for one task or protocol.
@@ -191,7 +190,7 @@ impl Checker<'_> {
             self.task(&task, Some(1));
             return Ok(());
         }
-        if Table::read(&run.scenario, &run.blocks).is_ok_and(|table| table.is_some()) {
+        if Table::read(&run.scenario).is_ok_and(|table| table.is_some()) {
             let text =
                 format!("The table of designs in {} was not searched (explore --table).", run.name);
             self.tally.ignore(&text);
@@ -205,9 +204,7 @@ impl Checker<'_> {
                 quick_test(&run, self.cluster, self.time_limit);
             notes.iter().for_each(|note| self.tally.note(note.as_str()));
             self.tally.whole(noun, &conclusion);
-        } else if self
-            .challenges(&scenario, &run.blocks, |line, text| run.at_line(Some(line), text))
-        {
+        } else if self.challenges(&scenario, |line, text| run.at_line(Some(line), text)) {
             self.tally.whole(noun, &replay.as_test());
         }
         Ok(())
@@ -217,10 +214,9 @@ impl Checker<'_> {
     fn challenges(
         &mut self,
         scenario: &Scenario,
-        blocks: &Blocks,
         locate: impl Fn(u32, &str) -> Diagnostic,
     ) -> bool {
-        let findings = verify_challenges(scenario, blocks, &stop_after(self.time_limit));
+        let findings = verify_challenges(scenario, &stop_after(self.time_limit));
         if !findings.is_empty() {
             self.tally.count("run");
         }

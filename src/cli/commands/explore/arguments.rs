@@ -279,7 +279,7 @@ pub struct Query {
 
 pub fn query(arguments: &ExploreArguments) -> Result<Query, Diagnostic> {
     let run = arguments.run.read()?;
-    if run.blocks.has(BlockKind::Table) {
+    if run.scenario.blocks.has(BlockKind::Table) {
         report::warning("the scenario has a table of designs, which only --table searches");
     }
     let hunt = arguments

@@ -193,7 +193,7 @@ fn search_worlds(
     Query { scenario: given, request, hunt }: &Query,
     deadline: Option<Instant>,
 ) -> Result<Explored, Diagnostic> {
-    let (mut scenario, &Request { ref plan, way, .. }) = (given.clone(), request);
+    let (mut scenario, &Request { ref plan, way, .. }) = (given.without_blocks(), request);
     let (budget, own) = (plan.budget, request.clone());
     // The scenario of a counterexample names the budget that was searched.
     scenario.budget = Some(plan.budget).filter(|budget| !budget.is_empty());

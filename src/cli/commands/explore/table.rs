@@ -22,7 +22,7 @@ pub(super) fn execute(arguments: &ExploreArguments) -> Result<Ending, Diagnostic
         search_cell(&mut search, arguments);
     }
     let (view, conclusion) = (search.view(), search.conclusion());
-    let link = |index| search.run(index)?.map(|run| run.link()).transpose();
+    let link = |index| search.link(index);
     let links = (0..view.cells.len()).map(link).collect::<Result<Vec<_>, Phrase>>()?;
     if arguments.json {
         report::json(to_json(&search, &view, &links), Some(&conclusion));
@@ -36,7 +36,7 @@ pub(super) fn execute(arguments: &ExploreArguments) -> Result<Ending, Diagnostic
 
 fn open(arguments: &ExploreArguments) -> Result<TableSearch, Diagnostic> {
     let mut run = arguments.run.read_unchanged()?;
-    let table = Table::read(&run.scenario, &run.blocks).map_err(|error| run.in_table(error))?;
+    let table = Table::read(&run.scenario).map_err(|error| run.in_table(error))?;
     let mut table = table.ok_or_else(|| format!("{}: {}", run.name, no_table()))?;
     run.scenario = table.start;
     let mut run = arguments.run.cluster.apply(run)?;

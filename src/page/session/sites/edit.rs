@@ -193,7 +193,8 @@ impl Session {
         if edit == "add" {
             // The title and description may count the sites.
             (new.title, new.about) = Default::default();
-            return Ok(self.blocks.print_with(&new));
+            new.blocks = self.timeline.scenario().blocks.clone();
+            return Ok(text::print(&new));
         }
         if edit == "rename" && pairs.all(|(was, is)| was == is || !mentions(&old, &was.name)) {
             return Ok(text::print(&new));

@@ -48,7 +48,7 @@ impl Session {
         let (orphans, unmet) = (self.carry_notes(&report), self.carry_expectations(&report));
         // A run that no text holds could not be saved.
         let scenario = self.export(self.branch_end());
-        if scenario.steps.len() > STEPS_MAX || self.text_of(&scenario).len() > TEXT_BYTES_MAX {
+        if scenario.steps.len() > STEPS_MAX || self.text_of(scenario).len() > TEXT_BYTES_MAX {
             return Err(Obstacle::TooLong);
         }
         let earlier = self.edits.take().and_then(|it| it.downcast().ok());

@@ -170,7 +170,7 @@ impl Session {
                 pace: Pace::ByHand,
                 open_at: test.actions.len() as u64,
                 steps: actions_of(test).map(Step::Act).collect(),
-                ..self.timeline.scenario().clone()
+                ..self.timeline.scenario().without_blocks()
             }));
         }
         let Moment { branch, index } = self.timeline.cursor();
@@ -179,6 +179,6 @@ impl Session {
         scenario.steps.retain(|step| !matches!(step, Step::Note(..) | Step::Expect(_)));
         scenario.config.settings[setting] = level;
         scenario.open_at = index;
-        Some(self.text_of(&scenario))
+        Some(self.text_of(scenario))
     }
 }

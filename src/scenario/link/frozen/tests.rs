@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use super::*;
-use crate::scenario::blocks::{Blocks, start_block};
+use crate::scenario::blocks::start_block;
 use crate::scenario::link::{DEFLATE_LEVEL, Link, content, decode, sealed};
 use crate::scenario::{DEPARTURE, presets, text};
 use crate::timeline::Timeline;
@@ -26,7 +26,7 @@ fn ledger() -> Vec<[String; 4]> {
 
 fn packed(source: &str) -> Vec<u8> {
     let link = Link { scenario: text::parse(source).unwrap(), recorded: None };
-    content::write(&link, &Blocks::of_text(source))
+    content::write(&link)
 }
 
 fn checksum(content: &[u8]) -> String {
@@ -49,8 +49,8 @@ fn archive_of(runs: &[(&str, Vec<u8>)]) -> Vec<u8> {
     }
     // A run gains these texts as soon as the user changes it.
     bytes.extend(DEPARTURE.concat().bytes());
-    for (link, blocks) in runs.iter().map(|(_, content)| content::read(content).unwrap()) {
-        if !blocks.is_empty() {
+    for link in runs.iter().map(|(_, content)| content::read(content).unwrap()) {
+        if !link.scenario.blocks.is_empty() {
             bytes.extend(start_block(&link.scenario).bytes());
         }
     }
