@@ -199,7 +199,7 @@ impl Setting {
                 .iter()
                 .position(|candidate| *candidate == word)
                 .map(|place| place as u32)
-                .ok_or_else(|| phrase!("one of {0}", words.join(", "))),
+                .ok_or_else(|| phrase!("one of {0}", Phrase::data(&words.join(", ")))),
         }
     }
 

@@ -180,7 +180,8 @@ fn check_added(line: &Line<'_>, scenario: &Scenario, added: &[Step], count: usiz
 
 fn registered_protocol(line: &mut Line<'_>, program: Option<Program>) -> Parsed<Scenario> {
     let names: Vec<&str> = protocols::REGISTRY.iter().map(protocols::Entry::id).collect();
-    let name = line.word_for(&phrase!("the name of a protocol: {0}", names.join(", ")))?;
+    let name =
+        line.word_for(&phrase!("the name of a protocol: {0}", Phrase::data(&names.join(", "))))?;
     let Some((protocol, entry)) = protocols::find(name) else {
         return line.no_such("protocol", &names);
     };

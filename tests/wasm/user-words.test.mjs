@@ -201,6 +201,7 @@ test("the words that an error offers to type are not translated", async () => {
     ["without foo", "pre-vote"],
     ["expect history foo holds", "causal"],
     ["network foo", "loss"],
+    ["set reads foo", "log"],
   ]) {
     const offersThem = ({ phrase }) => {
       const said = translator.translated(phrase);
@@ -209,5 +210,22 @@ test("the words that an error offers to type are not translated", async () => {
       return true;
     };
     assert.throws(() => Playground.fromText(`protocol raft\n${line}\n`), offersThem);
+  }
+});
+
+test("an error leaves the names in a call as the source code has them", async () => {
+  const translator = await translatorFor("written");
+  for (const [call, form] of [
+    ["f(1)", "f(key, value, term)"],
+    ["send(1)", "send(node, message)"],
+    ["len()", "len(value)"],
+  ]) {
+    const source = `def f(key, value, term): pass\ndef on_start(): ${call}\n`;
+    const keepsThem = ({ phrase }) => {
+      const said = translator.translated(phrase);
+      assert.ok(said.includes(`应是“${form}”`), said);
+      return true;
+    };
+    assert.throws(() => Playground.fromText(`protocol written\nprogram\n${source}`), keepsThem);
   }
 });

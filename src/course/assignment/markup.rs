@@ -152,7 +152,7 @@ impl<'a> Markup<'a> {
             phrase!(
                 "a task has no line “{0}”; expected “{1}”",
                 keyword,
-                format!("solution, {}", known.join(", "))
+                Phrase::data(&format!("solution, {}", known.join(", ")))
             )
         } else if value.is_empty() {
             phrase!("expected a value behind “{0}”", keyword)

@@ -303,8 +303,9 @@ fn number(word: &str, what: &str) -> Result<u32, Phrase> {
 
 fn add_offer(plan: &mut Plan, scenario: &Scenario, value: &str) -> Result<(), Phrase> {
     let words: Vec<&str> = value.split_whitespace().collect();
-    let operation = Operation::parse(&words)
-        .map_err(|expected| phrase!("expected {0}, found “{1}”", expected, value))?;
+    let operation = Operation::parse(&words).map_err(|expected| {
+        phrase!("expected {0}, found “{1}”", Phrase::choices(&expected), value)
+    })?;
     let known = scenario.sheet().operations;
     if !known.contains(&operation.kind()) {
         let names: Vec<&str> = known.iter().map(|kind| kind.name).collect();

@@ -234,7 +234,7 @@ fn operation(handler: &Handler) -> Result<OperationKind, Fault> {
         return Err(fault(phrase!(
             "expected “def client_{0}({1}):”",
             kind.name,
-            Phrase::choices(&inputs)
+            Phrase::data(&inputs)
         )));
     }
     Ok(*kind)

@@ -8,7 +8,7 @@ use crate::resolve::unknown_keyword;
 use crate::token::Token;
 use crate::tree::{Builtin, Call, Callee, Expression, Function, Name, Place, Statement, Target};
 use crate::value::Value;
-use stdx::phrase;
+use stdx::{Phrase, phrase};
 
 /// Annotations with which Python declares something other than a field.
 const PSEUDO_FIELDS: [&str; 3] = ["ClassVar", "InitVar", "KW_ONLY"];
@@ -86,7 +86,11 @@ impl Parser<'_> {
                     let known = if must_hold { "True" } else { "True, False" };
                     return problem(
                         name.spot,
-                        phrase!("“{0}” takes one of these: {1}", name.text, known),
+                        phrase!(
+                            "“{0}” takes one of these: {1}",
+                            name.text,
+                            Phrase::choices(&known)
+                        ),
                     );
                 }
             }

@@ -35,7 +35,8 @@ impl Program {
             Expression::Constant(value @ (Value::Bool(_) | Value::Int(0..))) => value,
             _ => {
                 let values = "True, False, 0, 1, 2, …, \"function\"";
-                let text = phrase!("“{0}” takes one of these: {1}", name.text, values);
+                let text =
+                    phrase!("“{0}” takes one of these: {1}", name.text, Phrase::choices(&values));
                 return problem(name.spot, text);
             }
         };

@@ -7,7 +7,7 @@ use crate::problem::{Checked, Spot, problem};
 use crate::resolve::unknown_keyword;
 use crate::tree::{Builtin, Name};
 use crate::value::{Graph, Heap, Object, Value};
-use stdx::phrase;
+use stdx::{Phrase, phrase};
 
 /// The most nodes that a source can ask for.
 const NODES_MAX: u16 = 1000;
@@ -232,7 +232,11 @@ impl Design {
             known.dedup();
             return problem(
                 name.spot,
-                phrase!("“{0}” takes a list of these: {1}", name.text, known.join(", ")),
+                phrase!(
+                    "“{0}” takes a list of these: {1}",
+                    name.text,
+                    Phrase::data(&known.join(", "))
+                ),
             );
         };
         self.may_crash = Some(nodes.filter(|node| all.iter().any(|it| means(it, *node))).collect());
@@ -252,5 +256,8 @@ fn members(graph: &Graph) -> Option<Vec<Value>> {
 }
 
 pub(super) fn expected<T>(name: &Name, values: &str) -> Checked<T> {
-    problem(name.spot, phrase!("“{0}” takes one of these: {1}", name.text, values))
+    problem(
+        name.spot,
+        phrase!("“{0}” takes one of these: {1}", name.text, Phrase::choices(&values)),
+    )
 }

@@ -21,7 +21,7 @@ impl Program {
         if inputs.len() != kind.fields.len() {
             return problem(
                 *spot,
-                phrase!("expected “def {0}({1}):”", name, Phrase::choices(&kind.fields.join(", "))),
+                phrase!("expected “def {0}({1}):”", name, Phrase::data(&kind.fields.join(", "))),
             );
         }
         kind.obsolete = Some(number);
@@ -34,7 +34,7 @@ impl Program {
         let input_names = || inputs.iter().map(|input| Arc::clone(&input.text)).collect::<Vec<_>>();
         let needs = |count: usize, form: &str| match inputs.len() {
             found if found == count => Ok(()),
-            _ => problem(*spot, phrase!("expected “def {0}({1}):”", name, Phrase::choices(&form))),
+            _ => problem(*spot, phrase!("expected “def {0}({1}):”", name, Phrase::data(form))),
         };
         if **name == *"on_start" {
             needs(0, "")?;

@@ -7,7 +7,7 @@ use crate::event::{Message, Node, Surroundings};
 use crate::problem::{Checked, Problem, Spot, problem};
 use crate::run::Run;
 use crate::value::{Graph, Object, Value};
-use stdx::phrase;
+use stdx::{Phrase, phrase};
 
 /// The inputs that such a function may have, in any order.
 const INPUTS: [&str; 4] = ["event", "before", "sent", "nodes"];
@@ -53,10 +53,7 @@ impl Program {
         if function.is_some_and(|it| it.inputs.iter().all(|input| INPUTS.contains(&&*input.text))) {
             return Ok(());
         }
-        problem(
-            spot,
-            phrase!("expected “def {0}({1}):”", name, stdx::Phrase::choices(&INPUTS.join(", "))),
-        )
+        problem(spot, phrase!("expected “def {0}({1}):”", name, Phrase::data(&INPUTS.join(", "))))
     }
 
     /// The function's result as the one root of a graph; `None` if there is no such function.

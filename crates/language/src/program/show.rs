@@ -8,7 +8,7 @@ use crate::problem::{Checked, Problem, Spot, perhaps, problem};
 use crate::run::Run;
 use crate::tree::{Expression, Name};
 use crate::value::{Graph, Object, Value};
-use stdx::phrase;
+use stdx::{Phrase, phrase};
 
 /// Fields that may be shown in a way of their own, by the words of `show(…)`.
 pub(crate) const SHOWN: [&str; 6] = ["role", "period", "log", "badge", "cut", "node"];
@@ -89,7 +89,7 @@ impl Program {
                 let text = phrase!(
                     "“{0}” needs another word in the same “show(…)”; expected one of: {1}",
                     name.text,
-                    stdx::Phrase::choices(&words.join(", "))
+                    Phrase::choices(&words.join(", "))
                 );
                 return problem(name.spot, text);
             }
@@ -178,16 +178,24 @@ impl Program {
         if let Some(function) = self.functions.iter().find(|function| function.name == *source) {
             let text = match (word, &function.inputs[..]) {
                 ("place", [_]) => return Ok(()),
-                ("place", _) => phrase!("expected “def {0}({1}):”", source, "node"),
+                ("place", _) => {
+                    phrase!("expected “def {0}({1}):”", Phrase::data(source), Phrase::data("node"))
+                }
                 ("stamp" | "span" | "phase" | "main" | "table", [input])
                     if *input.text == *"message" =>
                 {
                     return Ok(());
                 }
-                ("phase" | "main", _) => phrase!("expected “def {0}({1}):”", source, "message"),
+                ("phase" | "main", _) => {
+                    phrase!(
+                        "expected “def {0}({1}):”",
+                        Phrase::data(source),
+                        Phrase::data("message")
+                    )
+                }
                 (_, []) => return Ok(()),
                 (_, [input]) if *input.text == *"nodes" => return Ok(()),
-                _ => phrase!("expected “def {0}():” or “def {0}(nodes):”", source),
+                _ => phrase!("expected “def {0}():” or “def {0}(nodes):”", Phrase::data(source)),
             };
             return problem(name.spot, text);
         }
@@ -282,7 +290,7 @@ pub(super) fn unknown<T>(word: &str, known: &[&str], spot: Spot) -> Checked<T> {
     let text = phrase!(
         "“show(…)” does not know “{0}”; expected one of: {1}",
         word,
-        stdx::Phrase::choices(&known.join(", "))
+        Phrase::choices(&known.join(", "))
     );
     problem(spot, perhaps(word, known.iter().copied()).after(text))
 }

@@ -116,8 +116,8 @@ impl Scope<'_, '_> {
                 spot,
                 phrase!(
                     "expected “{0}({1})”, found {2|argument|arguments}",
-                    call.name,
-                    inputs.join(", "),
+                    Phrase::data(&call.name),
+                    Phrase::data(&inputs.join(", ")),
                     count
                 ),
             );
@@ -143,7 +143,10 @@ impl Scope<'_, '_> {
                 _ => {
                     return problem(
                         one.spot(),
-                        phrase!("expected a type, or a tuple of types: {0}", known.join(", ")),
+                        phrase!(
+                            "expected a type, or a tuple of types: {0}",
+                            Phrase::data(&known.join(", "))
+                        ),
                     );
                 }
             }
@@ -227,8 +230,8 @@ impl Scope<'_, '_> {
                 *spot,
                 phrase!(
                     "expected “{0}({1})”, found {2|argument|arguments}",
-                    name,
-                    form,
+                    Phrase::data(name),
+                    Phrase::data(form),
                     arguments.len()
                 ),
             );
@@ -262,8 +265,8 @@ impl Scope<'_, '_> {
                 *spot,
                 phrase!(
                     "expected “{0}({1})” with the name in quotation marks",
-                    name,
-                    Phrase::choices(&form)
+                    Phrase::data(name),
+                    Phrase::data(form)
                 ),
             );
         };
@@ -317,6 +320,11 @@ fn check_keywords(call: &Call, known: &[&str]) -> Checked<()> {
 }
 
 pub(crate) fn unknown_keyword<T>(callee: &str, name: &Name, known: &[&str]) -> Checked<T> {
-    let text = phrase!("“{0}({1})” has no input “{2}”", callee, known.join(", "), name.text);
+    let text = phrase!(
+        "“{0}({1})” has no input “{2}”",
+        Phrase::data(callee),
+        Phrase::data(&known.join(", ")),
+        name.text
+    );
     problem(name.spot, perhaps(&name.text, known.iter().copied()).after(text))
 }

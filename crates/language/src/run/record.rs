@@ -5,7 +5,7 @@ use crate::parse::Class;
 use crate::problem::{Checked, Spot, problem};
 use crate::tree::{Call, Field, Method};
 use crate::value::{FROZENSET, Object, Value};
-use stdx::phrase;
+use stdx::{Phrase, phrase};
 
 impl<'a, O: Observer> Run<'a, O> {
     /// The dataclass of which a value is an instance.
@@ -96,7 +96,15 @@ impl<'a, O: Observer> Run<'a, O> {
 fn index_of(class: &Class, field: &str, spot: Spot) -> Checked<usize> {
     let Some(index) = class.fields.iter().position(|it| **it == *field) else {
         let (name, fields) = (&class.name.text, class.fields.join(", "));
-        return problem(spot, phrase!("“{0}({1})” has no field “{2}”", name, fields, field));
+        return problem(
+            spot,
+            phrase!(
+                "“{0}({1})” has no field “{2}”",
+                Phrase::data(name),
+                Phrase::data(&fields),
+                field
+            ),
+        );
     };
     Ok(index)
 }

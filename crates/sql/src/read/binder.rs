@@ -58,7 +58,7 @@ pub(super) fn find_column(
             "{0} has no column {1}; its columns are {2}",
             table.name,
             name,
-            names.join(", ")
+            Phrase::data(&names.join(", "))
         ))
     })
 }

@@ -2,7 +2,7 @@
 
 use sqlparser::ast::{Expr, Ident};
 use sqlparser::tokenizer::Token;
-use stdx::phrase;
+use stdx::{Phrase, phrase};
 
 use super::binder::{Binder, Typed, find_column};
 use super::definitions::find_table;
@@ -244,7 +244,7 @@ pub(super) fn find_index(tokens: &mut Tokens, table: &Table) -> Result<usize, Re
                 "{0} has no index {1}; its indexes are {2}",
                 table.name,
                 name,
-                names.join(", ")
+                Phrase::data(&names.join(", "))
             ))
         })
 }

@@ -1,6 +1,6 @@
 //! The connections of a script, and their steps.
 
-use stdx::phrase;
+use stdx::{Phrase, phrase};
 
 use super::split::Label;
 use crate::limits::CONNECTIONS_MAX;
@@ -24,7 +24,7 @@ pub(super) fn find_or_add(
         let message = phrase!(
             "a script has at most {0} connections; this one already has {1}",
             CONNECTIONS_MAX,
-            names.join(", ")
+            Phrase::data(&names.join(", "))
         );
         return Err(at.refuse(message));
     }
