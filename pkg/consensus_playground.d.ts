@@ -2551,6 +2551,10 @@ export type WhyRun = {
      * The rules that were off, each at the step where it would have decided.
      */
     missingRules: Array<WhyMissingRule>,
+    /**
+     * The step of the largest jump, by the factor of its rise.
+     */
+    turningStep: number | null,
 };
 
 /**

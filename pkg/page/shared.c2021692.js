@@ -1,1 +1,0 @@
-import{K as s,a as n,j as t,w as r}from"./main.js";async function i(o){return/\brtt\s.*\.\d/.test(o)?r(()=>s(n,()=>t(o))):[]}async function d(o,a){for(let e of await i(a))o.toast(o.translated(e))}export{d as a};
