@@ -1,20 +1,21 @@
 //! Text to scenario. Every error says where, what was found and what was expected.
 
+mod expectation;
+
 use super::blocks::{BlockScanner, Blocks};
 use super::bounds::{STEP_ACTIONS_MAX, STEPS_MAX, TEXT_BYTES_MAX};
-use super::expect::Expectation;
 use super::header::{HeaderPlaces, finish, header};
-use super::line_reader::{Line, Lines, Parsed, client, language_of, node, rule, words};
+use super::line_reader::{Line, Lines, Parsed, language_of, node, rule, words};
 use super::program::{self, Program};
 use super::{MessageVerb, Pace, Scenario, Selector, Step, TextError, unknown_participant};
 use crate::model::action::{ACTION_FORMS, ActionForm, ActionKind, Input, Inputs, OUTCOMES_MAX};
-use crate::model::ids::{EndpointSet, NodeId};
+use crate::model::ids::EndpointSet;
 use crate::model::operation::Operation;
 use crate::protocol::Sheet;
 use crate::protocols;
 use crate::world::bounds::{CLOCK_MS_MAX, RATE_PERMILLE_MAX, SPAN_MS_MAX};
-use crate::world::{Config, Status, kind_of_name};
-use consistency::{MODELS, Model};
+use crate::world::{Config, kind_of_name};
+use expectation::expectation;
 use stdx::{Phrase, phrase, text_file};
 
 const HEADERS: &str = "title, about, nodes, clients, seed, pace, open-at, budget, network, link, site, \
@@ -515,101 +516,4 @@ fn kind(line: &Line<'_>, sheet: &Sheet, word: &str) -> Parsed<u8> {
             line.no_such("message", &names)
         }
     }
-}
-
-fn expectation(line: &mut Line<'_>, sheet: &Sheet, config: &Config) -> Parsed<Expectation> {
-    const FORMS: &str = "leader NODE, NODE FACT VALUE, NODE crashed, reply CLIENT RESULT, \
-                         violated INVARIANT, holds INVARIANT, all hold, message LINK KIND, \
-                         no message LINK KIND, applied RULE, missed RULE, refused, \
-                         history MODEL or history not MODEL";
-    let word = line.word(FORMS)?;
-    Ok(match word {
-        "leader" => {
-            if line.accept("none") {
-                Expectation::Leader(None)
-            } else {
-                Expectation::Leader(Some(line.node()?))
-            }
-        }
-        "reply" => {
-            let client = line.client()?;
-            let words = line.rest();
-            if words.is_empty() {
-                return line.error("expected a result, `open` or `gave-up`");
-            }
-            Expectation::Reply(client, words.join(" "))
-        }
-        "violated" | "holds" => {
-            let name = line.word("the name of an invariant")?;
-            match sheet.invariant(name) {
-                Some(place) => Expectation::Invariant(place, word == "violated"),
-                None => {
-                    let names: Vec<&str> = sheet.invariants.iter().map(|item| item.id).collect();
-                    return line.no_such("invariant", &names);
-                }
-            }
-        }
-        "all" => {
-            if !line.accept("hold") {
-                return line.error_here("expected `hold`");
-            }
-            Expectation::AllHold
-        }
-        "refused" => Expectation::Refused,
-        "message" => Expectation::InFlight(selector(line, sheet, config)?, true),
-        "no" => {
-            if !line.accept("message") {
-                return line.error_here("expected `message`");
-            }
-            Expectation::InFlight(selector(line, sheet, config)?, false)
-        }
-        "history" => {
-            let holds = !line.accept("not");
-            let name = line.word("a consistency model")?;
-            match Model::of_id(name) {
-                Some(model) => Expectation::History(model, holds),
-                None => {
-                    let names: Vec<&str> = MODELS.iter().map(|info| info.id).collect();
-                    return line.error(phrase!(
-                        "there is no consistency model “{0}”; expected one of: {1}",
-                        name,
-                        Phrase::choices(&names.join(", "))
-                    ));
-                }
-            }
-        }
-        "applied" | "missed" => Expectation::Rule(rule(line, sheet)?, word == "applied"),
-        word => match node(word) {
-            Some(node) => node_expectation(line, sheet, node)?,
-            None if client(word).is_some() => {
-                return line.error(phrase!("expected `reply {0}` and a result", word));
-            }
-            None => {
-                return line.error(phrase!(
-                    "expected {0}; found “{1}”",
-                    Phrase::choices(&FORMS),
-                    word
-                ));
-            }
-        },
-    })
-}
-
-fn node_expectation(line: &mut Line<'_>, sheet: &Sheet, node: NodeId) -> Parsed<Expectation> {
-    let period = sheet.period;
-    let period = if period.is_empty() { String::new() } else { format!("{period}, ") };
-    let expected = format!("up, paused, crashed, role, {period}log, committed, value or a field");
-    let mut fact = line.word(&expected)?.to_owned();
-    match fact.as_str() {
-        "up" => return Ok(Expectation::Status(node, Status::Up)),
-        "paused" => return Ok(Expectation::Status(node, Status::Paused)),
-        "crashed" => return Ok(Expectation::Status(node, Status::Down)),
-        "value" => fact = format!("value {}", line.word("a key")?),
-        _ => {}
-    }
-    let words = line.rest();
-    if words.is_empty() {
-        return line.error_here("expected a value");
-    }
-    Ok(Expectation::Fact { node, fact, value: words.join(" ") })
 }
