@@ -4138,7 +4138,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_f3be1474268cab9f3533830b4: function() {
+        build_6de2a5d80bd910ca2259ad1e0: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);
