@@ -39,7 +39,7 @@ test("the same seed gives the same report in WebAssembly as natively", async () 
   const { runs } = native("why", LATE_ACCEPT, "--futures", "40", "--seed", "5");
   assert.deepEqual(
     five,
-    runs.map(({ cause, events, link, remedy, turningStep, ...run }) => run),
+    runs.map(({ events, link, ...run }) => run),
   );
   assert.notDeepEqual(six[0].curve, five[0].curve);
   assert.throws(() => ask({ request: "picture", run: 2 }), { message: /no such request or run/ });
