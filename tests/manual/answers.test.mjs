@@ -103,6 +103,26 @@ test("every declared decisive step has a note, and no answer declares another @s
   }
 });
 
+test("advice against a loss names the clients and settings that it depends on, in both languages @short", () => {
+  const order = ["enable.idempotence=true", "librdkafka", "Producer.Idempotent", "Balancer", "MessageListenerOrderly"];
+  for (const [id, words] of Object.entries({
+    "acknowledge-before-or-after": ["acks=all", "enable.auto.offset.store=false", "FetchMessage", "FLUSH_DISK_TIMEOUT"],
+    "cache-delete-fails": ["immediateWrites()"],
+    "commit-and-power-failure": ["innodb_flush_log_at_trx_commit", "sync_binlog"],
+    "kafka-lost-messages": ["RequiredAcks", "librdkafka", "3.7"],
+    "message-order": order,
+    "order-by-key": order,
+    "poison-messages": ["DefaultMQPushConsumer", "maxReconsumeTimes"],
+    "redis-wait": ["pipeline(transaction=False)"],
+  })) {
+    const { en, zh } = readAnswer(id);
+    for (const { path, systems } of [en, zh]) {
+      const missing = words.filter((word) => !systems.some(({ text }) => text.includes(word)));
+      assert.deepEqual(missing, [], path);
+    }
+  }
+});
+
 test("an answer keeps its address @short", () => {
   const names = pages.filter((name) => !name.includes(".zh.")).map((name) => name.replace(".html", ""));
   assert.deepEqual(
