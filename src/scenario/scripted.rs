@@ -37,13 +37,16 @@ impl Scenario {
         Scenario { title: self.title.clone(), pace: Pace::ByHand, ..scenario }
     }
 
-    /// The text's steps in their written order. If the scenario's level cannot run the text, the nearest
-    /// level that can replaces it. `None` if the text lists no steps.
+    /// The text's steps in their written order. If the scenario's level cannot run the text, a
+    /// database's default level replaces it: the setting's default, or the first level. `None` if the text
+    /// lists no steps.
     pub(crate) fn in_written_order(&self) -> Option<Scenario> {
         let levels = (0..).zip(self.config.scripted()?);
         let possible = levels.filter_map(|(level, run)| Some((level, run.as_ref().ok()?)));
-        let (level, actions) =
-            possible.min_by_key(|(level, _): &(u32, _)| level.abs_diff(self.config.settings[0]))?;
+        let (present, default) = (self.config.settings[0], self.sheet().settings.first()?.default);
+        let (level, actions) = possible.min_by_key(|(level, _): &(u32, _)| {
+            (![present, default, 0].contains(level), level.abs_diff(present))
+        })?;
         let steps = Vec::from_iter(actions.iter().map(|&action| (action, 0)));
         let title = Language::ALL.into_iter().zip(TITLES.map(str::to_owned)).collect();
         Some(Scenario { title, ..self.with_scripted_steps(level, &steps, steps.len()) })

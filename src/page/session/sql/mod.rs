@@ -107,6 +107,10 @@ impl Branch {
         let is_chosen = level == self.key.0;
         let run = outcomes.as_ref().map(|it| if is_chosen { &self.whole } else { it.likeliest() });
         let (label, mood, details) = match run.map(Run::verdict) {
+            // One order proves nothing about the others, so it earns no tick.
+            Ok(verdict) if verdict.mood == sql::Mood::Good => {
+                (verdict.label, view::Mood::Neutral, verdict.sentence)
+            }
             Ok(verdict) => (verdict.label, verdict.mood.into(), verdict.sentence),
             Err(why) => {
                 (phrase!("refuses line {0}", why.line()), view::Mood::Neutral, why.description())

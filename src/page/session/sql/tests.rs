@@ -59,10 +59,10 @@ fn each_offer_opens_the_run_that_it_names() {
 }
 
 #[test]
-fn an_edit_moves_to_a_level_whose_database_can_read_it() {
+fn an_edit_moves_to_the_default_level_of_the_database_that_can_read_it() {
     let text = "CREATE TABLE t (id INT);\nT1: INSERT INTO t VALUES (1) RETURNING id;\nT2: SELECT * FROM t;";
     let view = usual().rewritten(text).unwrap().sessions().unwrap();
-    assert!(view.levels[2].is_chosen && view.levels[4].run.is_none());
+    assert!(view.levels[0].is_chosen && view.levels[4].run.is_none());
     assert_eq!(
         (&*labels(&view)[4], results(&view)),
         ("refuses line 2", vec!["gets 1 (autocommit)".to_owned(), "gets 1".to_owned()])
