@@ -37,6 +37,25 @@ impl Table {
             .map_err(|error| TableError { error, is_in_source: self.is_in_source })
     }
 
+    /// The request of the cell whose run has this title, with the whole budget in one line. A changed run
+    /// has a mark before its title.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn request_of(&self, title: &str, states_max: u64) -> Option<String> {
+        let columns = self.circumstances.len();
+        let places = (0..self.designs.len() * columns).map(|it| (it / columns, it % columns));
+        let named = places.filter_map(|(row, column)| {
+            let [design, circumstance] = [&self.designs[row], &self.circumstances[column]];
+            let mark =
+                title.strip_suffix(&format!("{} · {}", design.title.en, circumstance.title.en))?;
+            Some((mark.len(), row, column))
+        });
+        let (_, row, column) = named.min()?;
+        let Cell { request, budget, .. } = self.cell(row, column, states_max).ok()?;
+        let is_kept = |line: &&str| SEARCH_OPTIONS.iter().any(|option| line.starts_with(option));
+        let others = request.split_inclusive('\n').filter(is_kept);
+        Some(format!("{}budget {budget}\n", String::from_iter(others)))
+    }
+
     fn cell(&self, design: usize, circumstance: usize, states_max: u64) -> Parsed<Cell> {
         let headings = [&self.shared, &self.designs[design], &self.circumstances[circumstance]];
         let (options, header): (Vec<&Part>, Vec<&Part>) =

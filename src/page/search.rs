@@ -13,9 +13,10 @@ use super::fields::Fields;
 use crate::explore::{
     self, Budget, BudgetedEvent, Hunt, Ladder, SearchOptions, Strategy, kind_of_offer,
 };
+use crate::model::action::ActionKind;
 use crate::model::budget::MOST;
-use crate::model::ids::RuleSet;
-use crate::scenario::{Pace, Scenario, text};
+use crate::model::ids::{NodeId, RuleSet};
+use crate::scenario::{Pace, Scenario, Step, text};
 use crate::timeline::{Moment, Timeline};
 
 /// The choice of any violation of what the protocol declares.
@@ -126,7 +127,6 @@ fn by_kind(budget: Budget) -> Vec<(&'static str, u8)> {
 }
 
 impl SearchForm {
-    /// The defaults for a search from the present moment.
     pub(crate) fn new(options: &SearchOptions) -> Self {
         SearchForm {
             goal: VIOLATION.to_owned(),
@@ -146,11 +146,13 @@ impl SearchForm {
         }
     }
 
-    /// The defaults for a search from [`start_of`] a run.
-    pub(crate) fn from_start(scenario: &Scenario) -> Self {
-        if scenario.config.is_design() {
+    /// The defaults for a search from [`start_of`] a run. `cell` has the request of the open cell, if any.
+    pub(crate) fn from_start(scenario: &Scenario, cell: &str) -> Result<Self, Phrase> {
+        if scenario.config.is_design() || !cell.is_empty() {
+            let request = check_request(scenario, cell);
             let declared = Scenario { budget: None, ..scenario.clone() };
-            return SearchForm::new(&explore::options(&declared));
+            let lines = Vec::from_iter(request.lines());
+            return SearchForm::from_request(&lines, &explore::options(&declared));
         }
         let mut form = SearchForm::new(&explore::options(scenario));
         // A found run brings the smallest budget that found it, and source code may do nothing without
@@ -161,7 +163,7 @@ impl SearchForm {
         if has_commands && budget.of(BudgetedEvent::Command) == 0 {
             form.budget = by_kind(budget.with(BudgetedEvent::Command, 2));
         }
-        form
+        Ok(form)
     }
 
     /// The form as the page sends it back.
@@ -211,7 +213,7 @@ impl SearchForm {
                 "seed" => form.seed = value,
                 "states" => form.states = value,
                 "depth" => form.depth = value,
-                "goal" | "property" => {}
+                "goal" | "property" | "widen" => {}
                 _ => return Err(format!("the form has no field for “{line}”").into()),
             }
         }
@@ -334,11 +336,26 @@ impl SearchForm {
 }
 
 impl SearchPlan {
-    /// One search without options, as the command line makes it of a source.
-    pub(crate) fn without_options() -> Self {
-        let request = format!("states {STATES}");
+    /// The one search of the editor's check.
+    pub(crate) fn of_check(scenario: &Scenario, cell: &str) -> Self {
+        let request = check_request(scenario, cell);
         let level = BudgetLevel { budget: Vec::new(), seed: None, request, covers: vec![0] };
         SearchPlan { levels: vec![level], off: Vec::new(), is_seeded: false, has_details: false }
+    }
+}
+
+/// The request of the open cell, or else no options, as the command line searches a source. The budget grows
+/// to that of the open run, or a pass could stand beside a violation that the search may not repeat.
+fn check_request(scenario: &Scenario, cell: &str) -> String {
+    let declared = Scenario { budget: None, ..scenario.clone() };
+    let of_cell = cell.lines().find_map(|line| Budget::parse(line.strip_prefix("budget ")?).ok());
+    let asked = of_cell.unwrap_or_else(|| explore::Request::usual(&declared).plan.budget);
+    let own = scenario.budget.unwrap_or_default();
+    let budget = BudgetedEvent::all()
+        .fold(asked, |budget, kind| budget.with(kind, budget.of(kind).max(own.of(kind))));
+    match cell.is_empty() && budget == asked {
+        true => format!("states {STATES}"),
+        false => format!("states {STATES}\n{cell}budget {budget}\nwiden"),
     }
 }
 
@@ -376,38 +393,64 @@ pub(crate) fn known_counterexamples(
 /// original run, and so are left out.
 pub(crate) fn prefix_of(timeline: &Timeline, index: u64) -> Scenario {
     let mut prefix = timeline.export(Moment { index, ..timeline.cursor() });
-    let opening =
-        prefix.steps.iter().take_while(|it| matches!(it, crate::scenario::Step::Note(..))).count();
+    let opening = prefix.steps.iter().take_while(|it| matches!(it, Step::Note(..))).count();
     prefix.steps.drain(..opening);
     prefix.about.clear();
     prefix
 }
 
-/// The start of a run, to search from: stepped by hand, with the rules off that are off now, and `rule` too.
+/// The start of a run, to search from, with the rules off that are off now, and `rule` too.
 pub(crate) fn start_of(timeline: &Timeline, rule: Option<&str>) -> Scenario {
-    let mut start = prefix_of(timeline, 0);
-    let sheet = start.sheet();
-    let mut rules: RuleSet = timeline.world().rules();
-    if let Some(rule) = rule.and_then(|id| sheet.rule(id)) {
+    let mut rules = timeline.world().rules();
+    if let Some(rule) = rule.and_then(|id| timeline.world().sheet().rule(id)) {
         rules.remove(rule);
     }
-    if rules != sheet.all_rules() {
-        start.config.rules = rules;
-        start.config.rules_off_at.clear();
+    start_with(timeline, rules)
+}
+
+/// The start of a run for the editor's check, without exactly these rules.
+pub(crate) fn check_start(timeline: &Timeline, off: &str) -> Scenario {
+    let sheet = timeline.world().sheet();
+    let mut rules = sheet.all_rules();
+    for rule in off.split(' ').filter_map(|id| sheet.rule(id)) {
+        rules.remove(rule);
     }
-    start.pace = Pace::ByHand;
-    explore::add_second_client(&mut start);
+    Scenario { budget: None, ..start_with(timeline, rules) }
+}
+
+fn start_with(timeline: &Timeline, rules: RuleSet) -> Scenario {
+    let (world, run) = (timeline.world(), timeline.scenario());
+    let mut start = Scenario { pace: Pace::ByHand, steps: Vec::new(), ..prefix_of(timeline, 0) };
+    start.config.rules = rules;
+    start.config.rules_off_at.clear();
+    for node in (0..start.config.nodes).map(NodeId) {
+        let is_off_here =
+            |it: &_| world.rules().contains(*it) && !world.rules_of(node).contains(*it);
+        for rule in rules.iter().filter(is_off_here) {
+            start.config.rules_off_at.entry(node).or_default().insert(rule);
+        }
+    }
+    match run.blocks.are_of_cell().then(|| run.start().ok()).flatten() {
+        Some(table) => begin_as_cell(&mut start, run, &table),
+        None => explore::add_second_client(&mut start),
+    }
     start
 }
 
-/// The start of a run for the editor's check: with the declared budget, and without exactly these rules.
-pub(crate) fn check_start(timeline: &Timeline, off: &str) -> Scenario {
-    let mut start = start_of(timeline, None);
-    let sheet = start.sheet();
-    start.config.rules = sheet.all_rules();
-    start.config.rules_off_at.clear();
-    for rule in off.split(' ').filter_map(|id| sheet.rule(id)) {
-        start.config.rules.remove(rule);
+/// A cell's search begins after the steps of its table. The blocks keep a found run in that cell.
+fn begin_as_cell(start: &mut Scenario, run: &Scenario, table: &Scenario) {
+    start.blocks = run.blocks.clone();
+    for step in &table.steps {
+        // The cell may have another protocol than its table, and so other numbers for the same names.
+        let Ok(steps) = text::parse_steps(start, table.step_text(step).as_str()) else { return };
+        // A step may not switch a rule to the state that it has.
+        if let [Step::Act(ActionKind::SetRule { rule, .. })] = steps[..] {
+            match run.config.rules.contains(rule) {
+                true => start.config.rules.insert(rule),
+                false => start.config.rules.remove(rule),
+            }
+        }
+        start.steps.extend(steps);
+        start.pace = run.pace;
     }
-    Scenario { budget: None, steps: Vec::new(), ..start }
 }

@@ -95,6 +95,11 @@ impl Blocks {
         self.kinds >> kind as u8 & 1 == 1
     }
 
+    /// True for a `start` block without moves or goals, which is that of a table.
+    pub(crate) fn are_of_cell(&self) -> bool {
+        self.has(BlockKind::Start) && !self.has(BlockKind::Play)
+    }
+
     /// True for a scenario without blocks.
     pub fn is_empty(&self) -> bool {
         self.text.is_empty()

@@ -121,9 +121,10 @@ test("a rule is switched off, the run that breaks it is found, played, and linke
   );
   await pause(page);
   // A search from there says that this is broken already.
+  await panel(page).getByLabel("Begin at").selectOption("here");
   assert.match(
     await panel(page).locator(".explore-form").innerText(),
-    /after step 6\..*Already violated, so ignored: election safety\./,
+    /after step 6[^]*Already violated, so ignored: election safety\./,
   );
   const played = await state(page);
   await page.evaluate((address) => (location.hash = new URL(address).hash), link);
@@ -317,28 +318,29 @@ test("a run after which nobody is answered is played from where it was searched"
   await page.close();
 });
 
-test("what is found in one scenario stays its own when another is opened meanwhile", async () => {
-  const { page, calm } = await exploring(
-    WITHOUT_MAJORITY.replace("protocol raft\n", "protocol raft\ntitle Counted alone\n"),
-    { clock: true },
-  );
+test("a search waits unseen while another scenario is open, and goes on beside its own", async () => {
+  const own = WITHOUT_MAJORITY.replace("protocol raft\n", "protocol raft\ntitle Counted alone\n");
+  const { page, calm } = await exploring(own, { ...STILL, clock: true });
   await budget(page, { operations: 1, timers: 1, crashes: 1 });
   await page.evaluate(async () => {
     document.querySelector("#panel-explore .explore-form button[type=submit]").click();
-    // Not before the other one is open.
+    // It must not end before the other one is open.
     document.querySelector('#panel-explore [data-do="pause"]').click();
     await probe.openText("protocol paxos\ntitle Other\n");
-    document.querySelector('#panel-explore [data-do="pause"]').click();
   });
+  await idle(page);
+  assert.equal(await panel(page).locator(".explore-progress").innerText(), "");
+  await openText(page, own);
+  await panel(page).getByRole("button", { name: "Go on" }).click();
   await result(page, /^Found/);
   const words = await panel(page).locator(".explore-progress").innerText();
   assert.match(words, /Raft · Counted alone · after step 0 · looking for: a violation of an invariant/);
   assert.match(words, /Violated: durable committed\. Every committed entry is on the disks of a majority\./);
   // It does not take the place of what was opened, until it is asked to.
   await page.clock.runFor(300);
-  assert.equal(await runTitle(page).textContent(), "Other");
+  assert.equal((await state(page)).length, 0);
   await panel(page).getByRole("button", { name: "Play it", exact: true }).click();
-  await titled(page, "Counted alone");
+  await page.waitForFunction(() => probe.frame.cursor.length > 0);
   calm();
   await page.close();
 });
@@ -376,6 +378,7 @@ test("from the moment shown on: what was done so far stays before what is found"
     probe.act({ type: "rule", rule: "commit-needs-majority", on: false });
   });
   const { index, fingerprint } = await state(page);
+  await panel(page).getByLabel("Begin at").selectOption("here");
   await budget(page, { operations: 1, timers: 0, crashes: 1 });
   await panel(page).getByRole("button", { name: "Explore", exact: true }).click();
   await result(page, /^Found/);

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { ELEMENT, useHost, visit } from "./host.mjs";
+import { idle } from "./idle.mjs";
 import { state } from "./internals.mjs";
 import { STILL, browser, open, server } from "./lib.mjs";
 
@@ -34,16 +35,18 @@ async function undoTo(page, text) {
   assert.equal(await typed(page), text);
 }
 
-test("pasted SQL runs at all levels, and a refused clause keeps the text and the picture @short", async () => {
+test("pasted SQL runs at all levels, and a refused clause keeps the text @short", async () => {
   const { page, calm } = await open(browser, server.address, OWN, STILL);
   await button(page, "MySQL repeatable read: deadlock", true).waitFor();
   await paste(page, OVERSELL);
   await button(page, "MySQL repeatable read: stale read", true).waitFor();
-  await page.keyboard.insertText(JOIN);
-  await page.locator(".cm-problem").getByText("joins are not modelled").waitFor();
   await button(page, "PostgreSQL repeatable read: T2 must retry", false).click();
   await button(page, "PostgreSQL repeatable read: T2 must retry", true).waitFor();
-  await page.locator(".cm-problem").waitFor();
+  await editor(page).press("ControlOrMeta+End");
+  await page.keyboard.insertText(JOIN);
+  await page.locator(".cm-problem").getByText("joins are not modelled").waitFor();
+  await button(page, "Undo").click();
+  await idle(page);
   assert.equal(await typed(page), OVERSELL + JOIN);
   calm();
 });
@@ -76,12 +79,10 @@ test("a refused text and an edit stay with their own SQL when a cell's run comes
   };
   await paste(page, OVERSELL);
   await button(page, "MySQL repeatable read: stale read", true).waitFor();
-  await append(JOIN);
-  await page.locator(".cm-problem").waitFor();
   await openLostUpdate();
   await append("T1: SELEC");
   await page.locator(".cm-problem").waitFor();
-  await undoTo(page, OVERSELL + JOIN);
+  await undoTo(page, OVERSELL);
   await openLostUpdate();
   await append("T3: SELECT 7;");
   await page.getByRole("button", { name: /^MySQL read committed/, pressed: true }).waitFor();
@@ -92,7 +93,7 @@ test("a refused text and an edit stay with their own SQL when a cell's run comes
   await page.keyboard.press("Escape");
   await button(page, "Undo").click();
   await editor(page).getByText("T3").waitFor({ state: "detached" });
-  await undoTo(page, OVERSELL + JOIN);
+  await undoTo(page, OVERSELL);
   calm();
 });
 

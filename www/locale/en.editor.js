@@ -8,7 +8,6 @@ export default {
   "sql.editor": "The SQL: tables, rows, and the statements of each connection",
   "sql.hint": "Put T1: or T2: before each statement. A model runs it as you type; no server does.",
   "sql.refused": "The model cannot run line {line}.",
-  "sql.lastRan": "The picture is not yet of this text.",
   "protocol.wrong": "Line {line} has a mistake.",
   "protocol.lastRan": "The stage shows the last code that ran.",
   "protocol.stopped": "The replay with this code was stopped.",

@@ -69,7 +69,6 @@ export default {
   "formulas.noneAll": "No node is in all.",
 
   "checks.invariants": "Invariants",
-  "checks.draft": "The code in the editor has not run. These checks are of the last code that ran.",
   "checks.allHold": "all hold",
   "checks.violatedCount": "{count} violated",
   "checks.holds": "holds",

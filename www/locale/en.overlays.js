@@ -298,6 +298,7 @@ export default {
   "tabs.share": "Share",
   "tabs.violated": "{count} violated",
   "tabs.failed": "This panel could not be loaded: {why}",
+  "tabs.draft": "The code in the editor has not run, so it has no results yet.",
   "tabs.protocol": "Protocol",
   "tabs.script": "Paste your sessions",
   "tabs.high": "Full height",

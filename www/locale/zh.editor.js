@@ -9,7 +9,6 @@ export default {
   "sql.editor": "SQL：表、初始行，以及各连接的语句",
   "sql.hint": "在每条语句前写上 T1 或 T2，再加冒号。输入时即由模型执行，不经过任何服务器。",
   "sql.refused": "模型无法执行第 {line} 行。",
-  "sql.lastRan": "图中显示的还不是这份 SQL。",
   "protocol.wrong": "第 {line} 行有错误。",
   "protocol.lastRan": "舞台上仍是上一份能运行的代码。",
   "protocol.stopped": "这份代码的重放已停止。",

@@ -70,7 +70,6 @@ export default {
   "formulas.noneAll": "没有节点属于全部集合。",
 
   "checks.invariants": "不变式",
-  "checks.draft": "编辑器中的代码尚未运行。这些检查针对的是上一次能运行的代码。",
   "checks.allHold": "全部成立",
   "checks.violatedCount": "{count} 条被违反",
   "checks.holds": "成立",

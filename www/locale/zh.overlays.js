@@ -298,6 +298,7 @@ export default {
   "tabs.share": "分享",
   "tabs.violated": "{count} 项被违反",
   "tabs.failed": "无法加载此面板：{why}",
+  "tabs.draft": "编辑器中的代码尚未运行，因此还没有结果。",
   "tabs.protocol": "协议",
   "tabs.script": "粘贴你的 SQL 会话",
   "tabs.high": "全高",

@@ -14,7 +14,10 @@ import { SituationWatch } from "./situation.js";
 import { joinSentences, noteHeading, sentenceCaption } from "./step-caption.js";
 import "./sentences.js";
 
-/** @import { CaptionContent } from "./caption.js" */
+/**
+ * @import { Context } from "../drawing/layouts/context.js"
+ * @import { CaptionContent } from "./caption.js"
+ */
 
 /** The longest waits at a sentence. Reading goes on while the next message flies. */
 const WAIT_MS = { first: 1600, repeated: 1000 };
@@ -62,6 +65,8 @@ export class Narrator {
   #situation;
   /** True since playback has put the situation into the headline. */
   #tellsSituation = false;
+  /** The figure's verdict, and the frame that it was laid out for. @type {Pick<Context, "verdict"> & {frame?: object}} */
+  #figure = {};
 
   /** @param {import("./run-page.js").RunPage} page */
   constructor(page) {
@@ -72,7 +77,10 @@ export class Narrator {
     page.on("play", () => page.playback.playing || page.isEmpty || this.#holdPresent());
     page.on("language", () => this.#cache.clear());
     page.on("layout", (context) => {
-      if (this.#isInteractive !== Boolean(context.isInteractive)) page.changed();
+      const { verdict, frame } = context;
+      const isNews = verdict && (verdict.text !== this.#figure.verdict?.text || frame !== this.#figure.frame);
+      this.#figure = { verdict, frame };
+      if (isNews || this.#isInteractive !== Boolean(context.isInteractive)) page.changed();
       this.#isInteractive = Boolean(context.isInteractive);
       markChanges(context, page.caption.read().changes ?? []);
     });
@@ -263,7 +271,15 @@ export class Narrator {
     const content = this.#contentAt(index);
     if (failure && failure.index > present) content.heading ||= failure.words(false);
     if (index < present || this.#isInLesson) content.changes = [];
-    return this.#withSituation({ ...content, aside: this.#aside(index) });
+    return this.#withVerdict(content) ?? this.#withSituation({ ...content, aside: this.#aside(index) });
+  }
+
+  /** The figure's verdict as the headline, unless an author narrates. @param {CaptionContent} step @returns {CaptionContent | null} */
+  #withVerdict(step) {
+    const { run, playback } = this.page;
+    const { verdict, frame } = this.#figure;
+    if (!verdict || frame !== run.frame || playback.playing || authorText(run, this.page) || step.mood) return null;
+    return verdict.leads ? { text: verdict.text, mood: verdict.mood, aside: step.text } : null;
   }
 
   /** The situation is the headline or the heading, and the step takes the other place. @param {CaptionContent} step @returns {CaptionContent} */

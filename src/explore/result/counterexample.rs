@@ -89,6 +89,9 @@ pub fn tell_with(
     let end = timeline.cursor();
     let end = Moment { branch: end.branch, index: timeline.length(end.branch) };
     let mut told = timeline.export(end);
+    if scenario.blocks.are_of_cell() {
+        told.blocks = scenario.blocks.clone();
+    }
     // Before these, the cluster is as the seed would have started it.
     let is_initial = |it: &&Action| matches!(it.kind, ActionKind::ChooseAtStart { .. });
     told.open_at = actions.iter().take_while(is_initial).count() as _;

@@ -1,6 +1,7 @@
 //! Forms and the requests that they make.
 
 use super::*;
+use crate::design_table::{Table, TableSearch};
 use crate::explore::Request;
 use crate::timeline::BranchId;
 
@@ -135,18 +136,64 @@ fn a_search_from_the_start_keeps_the_rules_that_are_off_now() {
     let figure_8 = known.iter().find(|known| known.entry.rule == "commit-only-own-term").unwrap();
     assert_eq!(figure_8.header.iter().filter(|line| line.starts_with("without ")).count(), 1);
     assert!(figure_8.header.last().unwrap().ends_with(" commit-only-own-term"));
-    assert_eq!(SearchForm::from_start(&start), SearchForm::new(&explore::options(&start)));
+    assert_eq!(SearchForm::from_start(&start, ""), Ok(SearchForm::new(&explore::options(&start))));
+}
+
+/// The budget of the editor's check, which the form must have too.
+fn checked_budget(run: &Scenario, cell: &str) -> Budget {
+    let start = check_start(&Timeline::open(run.clone()).unwrap(), "");
+    let request = Request::parse(&start, &SearchPlan::of_check(run, cell).levels[0].request);
+    let budget = request.unwrap().plan.budget;
+    assert_eq!(SearchForm::from_start(run, cell).unwrap().budget(), budget);
+    budget
 }
 
 #[test]
-fn the_check_of_a_design_has_its_declared_budget_and_the_rules_asked_for() {
-    let found = text::parse("protocol written outbox\nwithout outbox\nbudget drops 1\n").unwrap();
-    let start = check_start(&Timeline::open(found).unwrap(), "idempotency-key");
+fn a_check_has_the_rules_asked_for_and_the_declared_budget_raised_to_that_of_the_run() {
+    let found = text::parse("protocol written outbox\nwithout outbox\nbudget cuts 1\n").unwrap();
+    let start = check_start(&Timeline::open(found.clone()).unwrap(), "idempotency-key");
     let fresh = text::parse("protocol written outbox\nwithout idempotency-key\n").unwrap();
     assert_eq!(start.config.rules, fresh.config.rules);
-    let budget = |scenario, request| explore::open(scenario, request).unwrap().view().budget;
-    let plan = SearchPlan::without_options();
-    assert_eq!(budget(&start, &plan.levels[0].request), budget(&fresh, ""));
+    let declared = Request::usual(&fresh).plan.budget;
+    assert_eq!(checked_budget(&fresh, ""), declared);
+    assert_eq!(checked_budget(&found, ""), declared.with(BudgetedEvent::Cut, 1));
+}
+
+#[test]
+fn a_search_from_the_start_keeps_a_rule_that_is_off_at_one_node() {
+    let source = "protocol raft\nrule vote-once-per-term off for n2\n";
+    let mut timeline = Timeline::open(text::parse(source).unwrap()).unwrap();
+    timeline.seek(BranchId(0), u64::MAX);
+    let start = Timeline::open(check_start(&timeline, "")).unwrap();
+    for node in [NodeId(0), NodeId(1)] {
+        assert_eq!(start.world().rules_of(node), timeline.world().rules_of(node));
+    }
+}
+
+#[test]
+fn a_search_in_a_cell_has_its_steps_and_options_and_finds_a_run_of_that_cell() {
+    let source = "protocol paxos\nnodes 3\nbudget operations 1\npace by-hand\n\
+                  rule durable-promise off\ntable\n  depth 30\n\
+                  circumstance crash:\ncircumstance A crash: budget crashes 1\n";
+    let table = |scenario: &Scenario| Table::read(scenario).unwrap().unwrap();
+    let mut cells = TableSearch::new(table(&text::parse(source).unwrap()), 100_000).unwrap();
+    while cells.present().is_some() {
+        cells.advance(10_000);
+    }
+    let run = cells.run(1).unwrap().unwrap();
+    let cell = table(&run).request_of(&format!("Changed: {}", run.name()), 9999).unwrap();
+    assert_eq!(cell, "depth 30\nstates 9999\nbudget operations=1,crashes=1\n");
+    assert_eq!(SearchForm::from_start(&run, &cell).unwrap().depth, "30");
+
+    let mut timeline = Timeline::open(run.clone()).unwrap();
+    timeline.seek(BranchId(0), u64::MAX);
+    let start = text::parse(&text::print(&start_of(&timeline, None))).unwrap();
+    assert_eq!(start.steps, run.steps[..1]);
+    let request = &SearchPlan::of_check(&run, &cell).levels[0].request;
+    let mut search = explore::open(&start, request).unwrap();
+    search.advance(100_000);
+    let found = explore::tell(search.scenario(), &search.run().unwrap().unwrap()).unwrap().scenario;
+    assert_eq!((found.name(), &found.blocks), (run.name(), &run.blocks));
 }
 
 #[test]

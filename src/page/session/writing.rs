@@ -13,6 +13,7 @@
 use std::hint::black_box;
 
 use crate::model::action::ActionKind;
+use crate::model::budget::Budget;
 use serde::Serialize;
 
 use super::opening::DONE;
@@ -252,6 +253,12 @@ fn is_edit_of(new: &str, old: &str) -> bool {
     balance.sum::<i32>() >= 0
 }
 
+/// The numbers of a source's `budget(…)` and the text of its table, apart from their places.
+fn declared_budgets(config: &Config) -> (Option<Budget>, Option<&str>) {
+    let table = config.code().and_then(|code| code.program().designs());
+    (config.declared_budget(), table.map(|(text, _)| text))
+}
+
 /// The scenario for another text, and why the first of its steps that is lost is. Rules, settings, timers and
 /// messages are those of the same names.
 fn carried_over(old: &Scenario, definition: Definition) -> (Scenario, Option<Phrase>) {
@@ -279,7 +286,7 @@ fn carried_over(old: &Scenario, definition: Definition) -> (Scenario, Option<Phr
     if design.nodes == former.nodes {
         new.config.nodes = config.nodes;
     }
-    if design.budget.is_some() {
+    if declared_budgets(&new.config) != declared_budgets(config) {
         new.budget = None;
     }
     // A design has no clients until it gets its first operation.

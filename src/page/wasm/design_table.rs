@@ -9,6 +9,7 @@ use super::{plain, thrown};
 use crate::design_table::{Table, TableError, TableSearch};
 use crate::page::fields::Fields;
 use crate::page::session::SessionError;
+use crate::scenario::blocks::BlockKind;
 use crate::scenario::text::parse;
 
 /// The limit of each cell. A page has less memory than the command line.
@@ -23,6 +24,9 @@ thread_local! {
 #[wasm_bindgen(js_name = tableAnswer, skip_typescript)]
 pub fn table_answer(fields: &str, text: &str) -> Result<JsValue, JsValue> {
     let fields = Fields(fields);
+    if fields.get("request") == "cell" {
+        return plain(&open_cell(text));
+    }
     let (id, number) = (fields.get("id"), |name| fields.get(name).parse::<u32>().unwrap_or(1));
     let new =
         (fields.get("request") == "start").then(|| start(text)).transpose().map_err(thrown)?;
@@ -52,9 +56,20 @@ pub fn table_answer(fields: &str, text: &str) -> Result<JsValue, JsValue> {
     })
 }
 
+/// The request of the cell whose run this is.
+fn open_cell(text: &str) -> Option<String> {
+    let scenario = parse(text).ok()?;
+    Table::read(&scenario).ok()??.request_of(scenario.name(), STATES_MAX)
+}
+
 fn start(text: &str) -> Result<TableSearch, SessionError> {
     let wrong = |error: TableError| SessionError::text(error.with_line());
-    let table = Table::read(&parse(text)?).map_err(wrong)?;
+    let mut scenario = parse(text)?;
+    // A found run brings the budget of its search, which would enter every column of the source's table.
+    if !scenario.blocks.has(BlockKind::Table) && !scenario.steps.is_empty() {
+        scenario.budget = None;
+    }
+    let table = Table::read(&scenario).map_err(wrong)?;
     let table = table.ok_or_else(|| SessionError::text(crate::design_table::no_table()))?;
     TableSearch::new(table, STATES_MAX).map_err(wrong)
 }

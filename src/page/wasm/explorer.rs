@@ -27,14 +27,12 @@ impl Playground {
         plain(&known.map_err(|error| thrown(SessionError::text(error)))?)
     }
 
-    /// The defaults of the page's search form, for a search from `searchStart` or from the present moment.
+    /// The defaults of the page's search form. `cell` has the request of the open cell of a table.
     #[wasm_bindgen(js_name = searchForm, unchecked_return_type = "SearchForm")]
-    pub fn search_form(&self, from_start: bool) -> Result<JsValue, JsValue> {
+    pub fn search_form(&self, cell: Option<String>) -> Result<JsValue, JsValue> {
         let scenario = self.session.timeline().scenario();
-        plain(&match from_start {
-            true => SearchForm::from_start(scenario),
-            false => SearchForm::new(&explore::options(scenario)),
-        })
+        let form = SearchForm::from_start(scenario, &cell.unwrap_or_default());
+        plain(&form.map_err(|error| thrown(SessionError::text(error)))?)
     }
 
     /// The searches that the fields of a `SearchForm` ask for, on so many workers.
@@ -61,10 +59,11 @@ impl Playground {
         crate::scenario::text::print(&search::check_start(self.session.timeline(), off))
     }
 
-    /// The search of that check.
+    /// The search of that check; `cell` is as for `searchForm`.
     #[wasm_bindgen(js_name = checkPlan, unchecked_return_type = "SearchPlan")]
-    pub fn check_plan(&self) -> Result<JsValue, JsValue> {
-        plain(&search::SearchPlan::without_options())
+    pub fn check_plan(&self, cell: Option<String>) -> Result<JsValue, JsValue> {
+        let scenario = self.session.timeline().scenario();
+        plain(&search::SearchPlan::of_check(scenario, &cell.unwrap_or_default()))
     }
 
     /// The text from which a search begins: the run up to this moment.

@@ -7,8 +7,8 @@ import { withModule } from "../user-modules.js";
 /** @typedef {import("../../../src/page/types.js").SearchPlan} Plan */
 /** @typedef {import("../../../src/page/types.js").SearchForm} Form */
 /**
- * @typedef {{sheet: import("../types.js").Sheet, title: import("../types.js").Words, index: number, names: string}} From where a search begins: the
- *   protocol, the scenario, the moment and the nodes' names
+ * @typedef {{sheet: import("../types.js").Sheet, title: import("../types.js").Words, index: number}} From where a search begins: the
+ *   protocol, the scenario and the moment
  * @typedef {import("../../../src/page/types.js").ExplorationView} View
  * @typedef {import("../../../src/page/types.js").Story & {transcript?: string,
  *   sentences?: import("../../i18n/phrase.js").Phrase[],

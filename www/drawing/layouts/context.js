@@ -53,6 +53,8 @@ import { canSeatClients, clientColumn, clientRows } from "./clients.js";
  * @property {SceneBuilder} scene
  * @property {number} small the font size of labels and cells
  * @property {((scene: SceneBuilder, moment: Moment) => void)[]} moving functions that add shapes to each animation frame
+ * @property {{text: string, mood?: "bad" | "ok", leads: boolean}} [verdict] a result about all runs of the figure's text, for
+ *   the caption; it `leads` if the step says less
  * @property {Dragging} [dragging] set if a drag moves a node or client, instead of cutting links
  * @typedef {Space & Placement & Output} Context
  *

@@ -1,11 +1,12 @@
-// Checks the source as `explore design.py` does. The report takes the stage's place, beside the source that it is about;
-// a counterexample plays on the stage instead.
+// Checks the source as `explore design.py` does, or as the open cell of its table. The report takes the stage's place,
+// beside the source that it is about; a counterexample plays on the stage instead.
 
-import { fetchPart } from "../../core/engine.js";
+import { callCoreAsync, fetchPart } from "../../core/engine.js";
 import { plain } from "../../core/names.js";
 import { Search } from "../../core/search/search.js";
 import { h } from "../../lib/dom.js";
 import { isNarrow } from "../../lib/narrow.js";
+import { Basis, cellRequest } from "../../run/basis.js";
 import { button, buttons, icon, link, quiet } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
 import { budgetParts, caveatList, outcomeOf, reportView, stateWords } from "../../ui/search-report.js";
@@ -22,8 +23,10 @@ export function createCheck(app, code, onChange) {
   document.getElementById("side")?.after(root);
   /** @type {Search | null} */
   let search = null;
-  /** The source that it is about, and the rules that are off in it. */
-  let [source, off] = ["", /** @type {string[]} */ ([])];
+  /** @type {Basis | null} */
+  let basis = null;
+  /** The rules that are off in the search. @type {string[]} */
+  let off = [];
   let isShown = false;
   const rulesOff = () => app.run.frame.rules.filter(({ on }) => !on).map(({ id }) => id);
   const verdict = (/** @type {Search} */ own) => app.t(own.found ? "check.found" : `explore.state.${outcomeOf(own)}`);
@@ -32,11 +35,13 @@ export function createCheck(app, code, onChange) {
   /** @param {string[]} without the rules to switch off */
   async function start(without) {
     await fetchPart("explore");
+    const cell = await callCoreAsync(() => cellRequest(app));
     clear();
+    if (app.savedRuns.hasDraft) return;
     const { playground, sheet, about } = app.run;
     const text = playground.checkStart(without.join(" "));
-    const from = { sheet, title: about.title, index: 0, names: app.run.frame.figure.names.join() };
-    const request = { text, form: playground.searchForm(true), plan: playground.checkPlan(), from };
+    const from = { sheet, title: about.title, index: 0 };
+    const request = { text, form: playground.searchForm(cell), plan: playground.checkPlan(cell), from };
     const caption = (/** @type {import("../../core/search/search.js").View} */ { why }) => ({
       language: app.language,
       title: app.t("check.counterexample"),
@@ -55,13 +60,13 @@ export function createCheck(app, code, onChange) {
   /** @param {Search} other a search of the source that runs @param {string[]} without */
   function adopt(other, without = rulesOff()) {
     if (other !== search) search?.stop();
-    [search, source, off] = [other, app.run.playground.program() ?? "", without];
+    [search, basis, off] = [other, new Basis(app), without];
     refresh();
   }
 
   async function play() {
     const story = search?.story;
-    if (!story || !(await app.run.openText(story.text))) return;
+    if (!story || !(await basis?.openFound(story.text))) return;
     narrate(app, story);
     setShown(false);
     if (isNarrow()) app.panels.show("");
@@ -127,7 +132,7 @@ export function createCheck(app, code, onChange) {
     root.hidden = !search || !isShown || app.panels.current !== "protocol";
     root.ariaLabel = app.t("check.report");
     render(search && view(search), root);
-    const report = !search?.found && code.text.trim() === source.trim() && search?.reported?.report;
+    const report = !search?.found && search?.reported?.report;
     code.setCoverage(report ? marksOf(app, report) : []);
     onChange();
   }
@@ -137,7 +142,8 @@ export function createCheck(app, code, onChange) {
     event.preventDefault();
     setShown(false);
   });
-  app.on("open", () => app.run.playground.program()?.trim() !== source.trim() && clear());
+  // `undo` follows each of the user's actions, which may have switched a rule.
+  app.on(["open", "undo", "restored"], () => search && !basis?.matches && clear());
   app.on(["panel", "language"], () => search && refresh());
   // Whoever moves the run wants to see it.
   app.on("refresh", () => isShown && setShown(false));

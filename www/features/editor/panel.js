@@ -108,6 +108,7 @@ export function create(host, app) {
         return;
       }
       code.names = reading.names;
+      task.follow(text);
       const turn = await rewriting.rewrite(text);
       if (turn !== null) [divergence, running] = [turn, text];
       if (code.text !== text || running === undefined) return;
@@ -240,7 +241,7 @@ export function create(host, app) {
       if (app.run.frame.last.violated.length === 0) app.playback.play();
     };
     const view = html`
-      <div class="panel protocol">
+      <div class="panel protocol${problems.length > 0 || isStopped ? " is-refused" : ""}">
         <div class="protocol-written${isHandout(running ?? "") ? " is-handout" : ""}" ?hidden=${examples !== null}>
           ${editorHost}${task.root}
           <div class="protocol-foot">

@@ -1,5 +1,5 @@
-// A run's SQL beside the stage. The run follows each edit. If the model refuses the text, the last picture stays and
-// the editor marks the place.
+// A run's SQL beside the stage. The run follows each edit. If the model refuses the text, the reason takes the
+// place of the figure, whose verdicts are about another text.
 
 import { fetchPart } from "../../core/engine.js";
 import { isCoreError, whyOf, withRetry } from "../../core/errors.js";
@@ -29,6 +29,9 @@ export class SqlPanel {
   /** @type {Problem | null} */
   #problem = null;
   #timer = 0;
+  /** The length of the text that was read last. */
+  #length = 0;
+  #refusal = h("section", { id: "refusal", hidden: true });
   #wantsFocus = false;
   #editorHost = h("div", { class: "protocol-code" });
   #editor = new SqlEditor(this.#editorHost, () => this.#onInput());
@@ -38,6 +41,7 @@ export class SqlPanel {
     this.host = host;
     this.app = app;
     this.rewriting = new Rewriting(app);
+    document.getElementById("side")?.after(this.#refusal);
     app.on("open", ({ replaces }) => this.rewriting.isShowing || this.#load(Boolean(replaces)));
     app.on("restored", () => this.#load(false));
     app.on("saved", () => this.#show());
@@ -68,6 +72,8 @@ export class SqlPanel {
   async #read() {
     const { app } = this;
     const { text } = this.#editor;
+    const isKeystroke = Math.abs(text.length - this.#length) === 1;
+    this.#length = text.length;
     try {
       if (text !== this.#running) {
         if ((await this.rewriting.rewrite(text)) === null) return;
@@ -78,7 +84,8 @@ export class SqlPanel {
     } catch (error) {
       if (!isCoreError(error)) return app.fail(error);
       const problem = { line: error.line ?? 1, column: error.column ?? 1, message: whyOf(app, error) };
-      this.#timer = window.setTimeout(() => this.#settle(problem), this.#problem ? 0 : PATIENCE_MS);
+      if (!isKeystroke && !this.#problem) this.#editor.scrollTo(problem);
+      this.#timer = window.setTimeout(() => this.#settle(problem), isKeystroke && !this.#problem ? PATIENCE_MS : 0);
     }
   }
 
@@ -97,6 +104,8 @@ export class SqlPanel {
     rewriting.reset();
     clearTimeout(this.#timer);
     this.#running = undefined;
+    this.#problem = null;
+    this.#show();
     if (!frame.figure.hasSessions) return void (app.panels.current === "script" && app.panels.show(""));
     Promise.all([rewriting.prepare(), fetchPart("sessions")]).then(
       () => {
@@ -105,7 +114,7 @@ export class SqlPanel {
         // The editor keeps text with an error when only the level or the order of statements changes.
         const typed = isVariant && former === source ? this.#editor.text : undefined;
         const text = (typed === former ? undefined : typed) ?? app.savedRuns.drafts.protocol ?? source;
-        this.#running = source;
+        [this.#running, this.#length] = [source, source.length];
         this.#editor.setText(text);
         this.#settle(null);
         if (text !== source) this.#onInput();
@@ -126,10 +135,13 @@ export class SqlPanel {
         <div class="protocol-foot">
           ${isUnsaved && html`<p class="bad warn">${app.t("protocol.unsaved")}</p>`}
           <p class=${problem ? "bad" : ""}>
-            <span role="status">${where} ${app.t(problem ? "sql.lastRan" : "sql.hint")}</span> ${seeManual(app, "transactions")}
+            <span role="status">${where ?? app.t("sql.hint")}</span> ${seeManual(app, "transactions")}
           </p>
         </div>
       </div>`;
     render(view, this.host);
+    this.#refusal.hidden = !problem;
+    const title = problem && html`<h2 class="sentence-words bad">${app.t("sql.refused", { line: problem.line })}</h2>`;
+    render(problem && html`${title}<p>${problem.message}</p>`, this.#refusal);
   }
 }

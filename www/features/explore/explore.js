@@ -19,6 +19,7 @@ import { createSuccessors } from "./successors.js";
 addStyles("features/explore/explore.css");
 
 /** @typedef {import("../../core/search/search.js").Request} Request */
+/** @typedef {{search: Search, basis: import("../../run/basis.js").Basis, question: string}} Asked */
 
 /** Screen readers hear the progress at this interval. */
 const ANNOUNCE_EVERY_MS = 5000;
@@ -26,40 +27,39 @@ const SHOW_EVERY_MS = 200;
 
 /** @param {HTMLElement} host @param {import("../../run/app.js").App} app */
 export function create(host, app) {
-  /** It outlives the run that it was started from. @type {Search | null} */
-  let search = null;
-  /** Identifies the open protocol, with its source code. */
-  const subject = () => [app.run.about.protocol, app.run.playground.program()?.trim()].join();
-  let searchedSubject = "";
+  /** The last search, with its basis and the form's question at its start. @type {Asked | null} */
+  let asked = null;
   let announced = { state: "", atMs: 0 };
-  const form = createForm(app, (request) => start(request, form.root));
+  const form = createForm(app, (request, basis) => start(request, basis, form.root));
+  /** @param {HTMLElement} origin @param {boolean} [closesPanel] @returns {import("./form.js").Start} */
+  const below = (origin, closesPanel) => (request, basis) => start(request, basis, origin, closesPanel);
   const known = createCounterexamples(app, {
-    searchFor: (values, origin) => form.searchFor(values, (request) => start(request, origin)),
-    searchWithout: (rule, origin) => form.searchFromStart((request) => start(request, origin), { rule }),
+    searchFor: (values, origin) => form.searchFor(values, below(origin)),
+    searchWithout: (rule, origin) => form.searchFromStart(below(origin), { rule }),
     clear,
   });
   const questions = h("section", { class: "explore-questions" });
   const successors = createSuccessors(app);
   const progress = h("div", { class: "explore-progress" });
   const status = h("p", { class: "unseen", role: "status", "aria-live": "polite" });
-  const draft = h("p", { class: "warn", hidden: true });
   // Each part is rendered on its own: the progress is moved below the one that started the search.
   host.append(
-    h("div", { class: "panel explore" }, draft, questions, known.root, form.root, progress, status, successors.root),
+    h("div", { class: "panel explore" }, questions, known.root, form.root, progress, status, successors.root),
   );
-  const showSoon = throttle(show, () => (search?.isOpen ? SHOW_EVERY_MS : 0));
+  const showSoon = throttle(show, () => (asked?.search.isOpen ? SHOW_EVERY_MS : 0));
 
   /**
    * Starts a search. What it finds is played at once, if the step that it started from is still shown.
    * @param {Request} request
+   * @param {Asked["basis"]} basis
    * @param {HTMLElement} origin the part of the panel that starts it
    * @param {boolean} [closesPanel] to make room for the violation's card
    */
-  function start(request, origin, closesPanel = false) {
-    search?.stop();
-    const own = (search = new Search(request, (view) => captionOf(app, request, view)));
+  function start(request, basis, origin, closesPanel = false) {
+    asked?.search.stop();
+    const own = new Search(request, (view) => captionOf(app, request, view));
+    asked = { search: own, basis, question: form.question() };
     const { playground } = app.run;
-    searchedSubject = subject();
     const { branch, index } = app.run.frame.cursor;
     own.onChange = () => {
       showSoon();
@@ -67,9 +67,9 @@ export function create(host, app) {
       own.onChange = showSoon;
       const { cursor } = app.run.frame;
       const isUnmoved = app.run.playground === playground && cursor.branch === branch && cursor.index === index;
-      if (!isUnmoved || app.playback.playing || search !== own) return;
+      if (!isUnmoved || app.playback.playing || asked?.search !== own || !basis.matches) return;
       if (closesPanel) app.panels.show("");
-      void play(app, own, false);
+      void play(app, own, basis, false);
     };
     origin.after(progress);
     show();
@@ -78,8 +78,12 @@ export function create(host, app) {
 
   /** Ends the search and removes its result, which would look like the answer to the next question. */
   function clear() {
-    search?.stop();
-    search = null;
+    asked?.search.stop();
+    asked = null;
+    hide();
+  }
+
+  function hide() {
     render(null, progress);
     announced.state = status.textContent = "";
   }
@@ -88,15 +92,23 @@ export function create(host, app) {
     const view = questionsView(app, {
       withAllRules: known.withAllRules(),
       searchKnown: (id) => known.find(id, questions),
-      searchFromStart: (goal) => form.searchFromStart((request) => start(request, questions), { goal }),
+      searchFromStart: (goal) => form.searchFromStart(below(questions), { goal }),
     });
     render(view, questions);
   }
 
   function show() {
-    if (!search) return;
+    if (!asked) return;
+    const { search, basis, question } = asked;
+    if (!basis.matches) {
+      // It may have run for minutes, and the user may come back.
+      search.pause();
+      return hide();
+    }
+    // A found run is evidence by itself. Any other result would read as the answer to the changed form.
+    if (!search.isOpen && !search.found && question !== form.question()) return hide();
     const hadFocus = progress.contains(document.activeElement);
-    render(progressView(app, search), progress);
+    render(progressView(app, search, basis), progress);
     // If the focused button is gone, the focus moves to the start of the result.
     if (hadFocus && !progress.contains(document.activeElement)) {
       const next = progress.querySelector('[data-do="play"]') ?? progress.querySelector("h2");
@@ -115,8 +127,8 @@ export function create(host, app) {
     try {
       showParts(request);
     } catch (error) {
-      if (Object(error).kind !== "subject") throw error;
-      // A link carries its source, but the known counterexamples start from the built-in one.
+      if (!["subject", "part"].includes(Object(error).kind)) throw error;
+      // A link carries its source, but the known counterexamples start from the built-in one. A cell needs its table.
       const { playground } = app.run;
       callCoreAsync(() => app.run.playground === playground && showParts(request)).catch((lost) =>
         app.reportNotFetched(lost),
@@ -126,19 +138,16 @@ export function create(host, app) {
 
   /** @param {import("../../run/panels.js").PanelRequest} [request] */
   function showParts({ without = "", start: startsNow = false } = {}) {
-    draft.hidden = !app.savedRuns.hasDraft;
-    draft.textContent = app.t("explore.draft");
     const wanted = without || (startsNow ? known.ofViolation() : "");
     known.update(wanted, startsNow);
     showQuestions();
     form.update();
     successors.update();
-    if (startsNow && !wanted) form.searchFromStart((request) => start(request, form.root, true));
+    show();
+    if (startsNow && !wanted) form.searchFromStart(below(form.root, true));
   }
 
-  // A result would look like one about the edited code, or the other protocol. A search that is under way
-  // continues beside another run, and names its origin.
-  app.on("open", ({ isSame }) => search && (isSame || !search.isOpen) && subject() !== searchedSubject && clear());
+  for (const type of ["input", "change"]) form.root.addEventListener(type, show);
   app.on(["language", "open"], show);
   return { update };
 }

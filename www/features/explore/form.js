@@ -4,6 +4,7 @@ import { whyOf } from "../../core/errors.js";
 import { fieldsOf } from "../../core/fields.js";
 import { WORKERS } from "../../core/search/search.js";
 import { h } from "../../lib/dom.js";
+import { Basis, cellRequest } from "../../run/basis.js";
 import { buttons, heading, onSubmit, options, quiet, withValue } from "../../ui/components.js";
 import { guard, html, keyed, render } from "../../ui/html.js";
 import { plain } from "../../core/names.js";
@@ -13,7 +14,7 @@ import { propertyWords, subjectOf } from "./parts.js";
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../ui/html.js").Content} Content */
 /** @typedef {import("../../core/search/search.js").Form} Form */
-/** @typedef {(request: import("../../core/search/search.js").Request) => void} Start */
+/** @typedef {(request: import("../../core/search/search.js").Request, basis: Basis) => void} Start */
 
 const GOALS = /** @type {const} */ (["violation", "leaders", "candidates", "expect"]);
 const BUDGET_MAX = 99;
@@ -35,46 +36,68 @@ export function createForm(app, onStart) {
   let isSeeded = false;
   let subject = "";
   let problem = "";
+  /** The run in which the user has chosen to begin at the step shown. The choice ends with that run. @type {unknown} */
+  let continued = null;
 
+  const isFromHere = () => continued === app.run.playground;
+  const defaults = () => app.run.playground.searchForm(cellRequest(app));
   const planOf = (isKnown = false) => app.run.playground.searchPlan(fieldsOf(values), isKnown, WORKERS);
 
   /**
    * @param {Start} start
    * @param {boolean} isKnown whether this budget is known to find a run: then no smaller one is searched first
-   * @param {string} [beginning] the scenario to start from, in place of the present step
+   * @param {string} [rule] is switched off in a search from the beginning
    */
-  function submit(start, isKnown, beginning) {
+  function submit(start, isKnown, rule) {
     problem = "";
     app.playback.pause();
     show();
     try {
-      start({
-        text: beginning ?? app.run.playground.searchText(),
-        form: { ...values },
-        plan: planOf(isKnown),
-        from: {
-          sheet: app.run.sheet,
-          title: app.run.about.title,
-          index: beginning ? 0 : app.run.frame.cursor.index,
-          names: app.run.frame.figure.names.join(),
-        },
-      });
+      const { playground, sheet, about, frame } = app.run;
+      const text = isFromHere() ? playground.searchText() : playground.searchStart(rule);
+      const index = isFromHere() ? frame.cursor.index : frame.figure.isCell ? lengthOf(text) : 0;
+      const from = { sheet, title: about.title, index };
+      start({ text, form: structuredClone(values), plan: planOf(isKnown), from }, new Basis(app, isFromHere()));
     } catch (error) {
       problem = whyOf(app, error);
       show();
     }
   }
 
-  /** The search starts at the present step, under the rules that hold there. */
+  /** A cell's search begins after the steps of its table. @param {string} text */
+  function lengthOf(text) {
+    const run = app.engine.Playground.fromText(text);
+    const { length } = run.cursor();
+    run.free();
+    return length;
+  }
+
+  function originField() {
+    const choices = [
+      { value: "start", words: app.t("explore.from.start") },
+      { value: "here", words: app.t("explore.from.here", { index: app.run.frame.cursor.index }) },
+    ];
+    const choose = (/** @type {string} */ value) => {
+      continued = value === "here" ? app.run.playground : null;
+      show();
+    };
+    const all = options(choices, isFromHere() ? "here" : "start");
+    return row(
+      "from",
+      app.t("explore.from"),
+      html`<select id="explore-from" @change=${withValue(choose)}>${all}</select>`,
+    );
+  }
+
+  /** A search has the rules that hold at the present step, wherever it begins. */
   function originWords() {
     const { cursor, rules, checks } = app.run.frame;
     const violated = checks.filter((check) => check.violated).map(({ id }) => id);
     const off = rules.filter(({ on }) => !on).map(({ id }) => plain(id, app.run.sheet));
     return [
-      app.t("explore.fromHere", { index: cursor.index }),
       off.length > 0 ? app.t("explore.rulesOff", { names: off.join(app.t("page.and")) }) : app.t("explore.rulesOn"),
       // A violation in the initial state is found like any other.
-      ...(violated.length > 0 && cursor.index > 0
+      ...(violated.length > 0 && cursor.index > 0 && isFromHere()
         ? [app.t("explore.brokenAlready", { names: app.run.named(violated) })]
         : []),
     ].join(" ");
@@ -122,7 +145,7 @@ export function createForm(app, onStart) {
   const numberInput = (name, value, set, { min, max, placeholder }) => html`
     <input type="number" id="explore-${name}" min=${min} max=${max} step="1" inputmode="numeric"
       placeholder=${placeholder} .value=${value}
-      @change=${withValue((entered, input) => (input.value = String(set(entered))))}>`;
+      @input=${withValue(set)} @change=${withValue((entered, input) => (input.value = String(set(entered))))}>`;
 
   /** @param {string} name @param {number | string} value @param {number} max @param {(value: number) => number | string} set */
   const bounded = (name, value, max, set) =>
@@ -180,8 +203,7 @@ export function createForm(app, onStart) {
     const reductions = offered.reductions.map((name) => exclusion(app.t(`explore.reduction.${name}`), "off", name));
     const seed = bounded("seed", values.seed, SEED_MAX, (seed) => (values.seed = String(seed)));
     const wait = bounded("wait", values.waitMs, WAIT_MAX_MS, (ms) => (values.waitMs = String(ms)));
-    const setStates = (/** @type {string} */ entered) =>
-      (values.states = positive(entered, app.run.playground.searchForm(false).states));
+    const setStates = (/** @type {string} */ entered) => (values.states = positive(entered, defaults().states));
     const setDepth = (/** @type {string} */ entered) => (values.depth = entered && positive(entered, "1"));
     const depth = numberInput("depth", values.depth, setDepth, { min: 1, placeholder: app.t("explore.noLimit") });
     return html`
@@ -204,7 +226,7 @@ export function createForm(app, onStart) {
   function show() {
     const view = html`
       ${heading(app.t("explore.heading"), app.t("explore.headingHint"))}
-      ${goalFields()}${quiet(originWords())}${budgetFields()}${strategyFields()}
+      ${goalFields()}${originField()}${quiet(originWords())}${budgetFields()}${strategyFields()}
       ${buttons(html`<button type="submit" class="strong">${app.t("explore.start")}</button>`)}
       <p class="warn" role="alert" ?hidden=${!problem}>${problem}</p>`;
     // New values get new fields, and unfold the sections that they use.
@@ -216,24 +238,28 @@ export function createForm(app, onStart) {
     subject = subjectOf(app);
     offered = app.run.playground.searchOptions();
     values = structuredClone(form);
+    continued = null;
     isSeeded = planOf().isSeeded;
   }
 
   return {
     root,
+    /** The goal, budget, options and starting point that the form shows. */
+    question: () => `${isFromHere()} ${fieldsOf(values)}`,
     /** Fills in a search that is known to find a run, and starts it. @param {Form} form @param {Start} start */
     searchFor(form, start) {
       reset(form);
+      continued = app.run.playground;
       submit(start, true);
     },
     /** Searches from the start of the run. @param {Start} start @param {{rule?: string, goal?: string}} [question] the rule is switched off */
-    searchFromStart(start, { rule, goal = "violation" } = {}) {
-      reset({ ...app.run.playground.searchForm(true), goal, isOnly: goal !== "violation" });
-      submit(start, false, app.run.playground.searchStart(rule));
+    searchFromStart(start, { rule, goal } = {}) {
+      reset({ ...defaults(), ...(goal && { goal, isOnly: true }) });
+      submit(start, false, rule);
     },
     /** The user's values stay as long as the protocol does. */
     update() {
-      if (subject !== subjectOf(app)) reset(app.run.playground.searchForm(false));
+      if (subject !== subjectOf(app)) reset(defaults());
       show();
     },
   };

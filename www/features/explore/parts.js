@@ -3,6 +3,7 @@
 import { referenceIn } from "../../core/user-modules.js";
 import { lookUp } from "../../i18n/i18n.js";
 import { plain } from "../../core/names.js";
+import { cellRequest } from "../../run/basis.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 
@@ -23,8 +24,9 @@ export function goalWords(app, { goal, goalText }) {
  */
 export function subjectOf(app) {
   const { id, timers, rules, operations } = app.run.sheet;
-  // A design declares its own budget.
-  const declared = app.run.frame.figure?.isDeclared && app.run.playground.program()?.trim();
+  const { nodes, settings } = app.run.about;
+  // A design declares its own budget, which may depend on its setup.
+  const declared = app.run.frame.figure?.isDeclared && [app.run.playground.program()?.trim(), nodes, settings];
   const module = referenceIn(app.run.recoveryText);
   return JSON.stringify([
     id,
@@ -33,6 +35,7 @@ export function subjectOf(app) {
     rules.map((rule) => rule.id),
     operations,
     declared,
+    cellRequest(app),
   ]);
 }
 

@@ -7,6 +7,7 @@ import { originWords, resultView, violationWords } from "./result.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../core/search/search.js").Search} Search */
+/** @typedef {import("../../run/basis.js").Basis} Basis */
 
 /** @param {App} app @param {number} value */
 const count = (app, value) => Math.round(value).toLocaleString(app.language);
@@ -18,8 +19,8 @@ export function statusWords(app, search) {
   return [stateWords(app, search), violationWords(app, search), counts].filter(Boolean).join(" ");
 }
 
-/** @param {App} app @param {Search} search */
-export function progressView(app, search) {
+/** @param {App} app @param {Search} search @param {Basis} basis */
+export function progressView(app, search, basis) {
   const { isOpen, levels } = search;
   const state = stateWords(app, search);
   const finished = app.t(levels[0].seed === null ? "explore.rungs" : "explore.seeds", {
@@ -38,7 +39,7 @@ export function progressView(app, search) {
     <h2 class="panel-heading" tabindex="-1">${state}${isOpen && levels.length > 1 && html`<small>${finished}</small>`}</h2>
     ${quiet(originWords(app, search))}
     ${isOpen && html`<progress max="1" value=${search.share} aria-label=${state}></progress>${controls}`}
-    ${resultView(app, search, statistics(app, search))}`;
+    ${resultView(app, search, basis, statistics(app, search))}`;
 }
 
 /** @param {App} app @param {Search} search */

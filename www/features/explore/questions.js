@@ -15,7 +15,7 @@ const CLIENT_PROPERTIES = /** @type {const} */ (["linearizable", "answered-unrep
  * @param {object} explorer
  * @param {string[]} explorer.withAllRules the known counterexamples that need no rule off
  * @param {(id: string) => void} explorer.searchKnown takes a rule, or one of `withAllRules`
- * @param {(goal: string) => void} explorer.searchFromStart
+ * @param {(goal?: string) => void} explorer.searchFromStart without a goal, for any violation
  */
 export function questionsView(app, { withAllRules, searchKnown, searchFromStart }) {
   const { sheet, frame, about } = app.run;
@@ -30,7 +30,7 @@ export function questionsView(app, { withAllRules, searchKnown, searchFromStart 
     <ul>
       ${rules.map(({ id }) => question(app.t("explore.ask.rule", { rule: plain(id, sheet) }), () => searchKnown(id)))}
       ${withAllRules.map((id) => question(app.t("explore.ask.allOn", { name: counterexampleName(app, id) }), () => searchKnown(id)))}
-      ${question(app.t("explore.ask.violation"), () => searchFromStart("violation"))}
+      ${question(app.t("explore.ask.violation"), () => searchFromStart())}
       ${properties.map((id) => question(app.t(`explore.ask.${id}`), () => searchFromStart(`property ${id}`)))}
     </ul>`;
 }

@@ -14,6 +14,7 @@ import { PRUNED, goalWords, propertyWords } from "./parts.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../core/search/search.js").Search} Search */
+/** @typedef {import("../../run/basis.js").Basis} Basis */
 /** @typedef {import("../../core/search/search.js").Story} Story */
 /** @typedef {import("../../core/search/search.js").Level} Level */
 /** @typedef {import("../../ui/html.js").Template} Template */
@@ -28,31 +29,23 @@ const UNFINISHED_MAX = 4;
 /** The found run that a playground was opened with. @type {WeakMap<object, Story>} */
 const opened = new WeakMap();
 
-/** @param {App} app @param {Search} search @param {Template} statistics */
-export function resultView(app, search, statistics) {
+/** @param {App} app @param {Search} search @param {Basis} basis @param {Template} statistics */
+export function resultView(app, search, basis, statistics) {
   if (search.isOpen) return statistics;
   if (search.state === "refused") return html`<p class="warn" role="alert">${app.translated(search.problem)}</p>`;
-  const result = search.state === "found" ? foundRun(app, search) : [caveatList(app, search), coverage(app, search)];
-  const isOpenSource = search.text.includes(app.run.playground.program()?.trim() ?? "\0");
-  const report = reportView(app, search, (line) => isOpenSource && app.panels.show("protocol", { line, search }));
+  const result =
+    search.state === "found" ? foundRun(app, search, basis) : [caveatList(app, search), coverage(app, search)];
+  const report = reportView(app, search, (line) => app.run.hasSource && app.panels.show("protocol", { line, search }));
   return [result, report, statistics, limits(app, search)];
 }
 
-/** The searched protocol need not be the open one; if it is, that has the page's language. @param {App} app @param {Search} search */
-const sheetOf = (app, { from }) => (from.sheet.id === app.run.sheet.id ? app.run.sheet : from.sheet);
-
-/** The open run's names would be wrong for the nodes of another protocol. @param {App} app @param {Search} search @param {string} text */
-const withNames = (app, { from }, text) =>
-  from.names === app.run.frame.figure.names.join() ? app.withNames(text) : text;
-
 /** @param {App} app @param {Search} search */
-const invariantOf = (app, search) =>
-  sheetOf(app, search).invariants.find(({ id }) => id === search.found?.view?.property);
+const invariantOf = (app, search) => app.run.sheet.invariants.find(({ id }) => id === search.found?.view?.property);
 
 /** Where the search started, and its goal. @param {App} app @param {Search} search */
 export function originWords(app, search) {
   return app.t("explore.searchedFrom", {
-    protocol: sheetOf(app, search).title,
+    protocol: app.run.sheet.title,
     title: pick(app.language, search.from.title) || app.t("header.untitled"),
     index: search.from.index,
     goal: goalWords(app, search.form),
@@ -64,12 +57,12 @@ export function violationWords(app, search) {
   const property = search.found?.view?.property;
   if (!property) return "";
   return invariantOf(app, search)
-    ? app.t("explore.violated", { property: plain(property, sheetOf(app, search)) })
+    ? app.t("explore.violated", { property: plain(property, app.run.sheet) })
     : app.t("explore.foundOne", { property: propertyWords(app, property) });
 }
 
-/** @param {App} app @param {Search} search */
-function foundRun(app, search) {
+/** @param {App} app @param {Search} search @param {Basis} basis */
+function foundRun(app, search, basis) {
   const { story, found } = search;
   if (!story || !found?.view) return null;
   const { property, why } = found.view;
@@ -85,12 +78,12 @@ function foundRun(app, search) {
         <b>${violationWords(app, search) || app.t("explore.reached", { goal: goalWords(app, search.form) })}</b>
         ${invariant && ` ${invariant.text}`}
       </p>
-      ${property && html`<p class="why">${withNames(app, search, app.translated(why ?? ""))}</p>`}
+      ${property && html`<p class="why">${app.withNames(app.translated(why ?? ""))}</p>`}
       ${quiet(app.t(within, { budget: budgetWords(app, found.budget) }) + seedWords(app, found.seed))}
     </div>
     ${caveatList(app, search)}
     ${buttons(
-      button(app.t("explore.play"), () => play(app, search), { look: "strong", name: "play" }),
+      button(app.t("explore.play"), () => play(app, search, basis), { look: "strong", name: "play" }),
       opened.get(app.run.playground) === story &&
         button(app.t("explore.begun"), () => app.playback.seek(0, search.from.index)),
     )}
@@ -98,7 +91,7 @@ function foundRun(app, search) {
     <ol class="explore-run">
       ${story.lines.map(
         (line, index) =>
-          html`<li><code>${app.translated(line)}</code><small>${withNames(app, search, reasonWords(app, story, index))}</small></li>`,
+          html`<li><code>${app.translated(line)}</code><small>${app.withNames(reasonWords(app, story, index))}</small></li>`,
       )}
     </ol>
     ${copyable(link, html`<input type="text" readonly .value=${address} aria-label=${link}>`)}
@@ -119,15 +112,16 @@ function foundRun(app, search) {
  * Opens a found run like any other scenario, and plays it from the step at which the search started.
  * @param {App} app
  * @param {Search} search
+ * @param {Basis} basis
  * @param {boolean} [isModified] whether it is saved as the user's work
  */
-export async function play(app, search, isModified = true) {
+export async function play(app, search, basis, isModified = true) {
   const { story } = search;
   if (!story) return;
   const hadWork = app.run.isModified;
   if (opened.get(app.run.playground) !== story) {
     try {
-      if (!(await app.run.openText(story.text, { isModified }))) return;
+      if (!(await basis.openFound(story.text, { index: search.from.index, isModified }))) return;
     } catch (error) {
       return app.toast(whyOf(app, error), "bad");
     }

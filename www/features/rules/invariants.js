@@ -78,7 +78,6 @@ export function create(host, app) {
     const view = html`
       <div class="panel checks">
         ${heading(app.t("checks.invariants"), count > 0 ? app.t("checks.violatedCount", { count }) : allHold)}
-        ${app.savedRuns.hasDraft && html`<p class="warn">${app.t("checks.draft")}</p>`}
         ${limitWarnings(app)}
         ${needsReason && html`<p class="warn">${summary}</p>`}
         ${caveats.map(({ text, inconclusive }) => html`<p class=${inconclusive ? "warn" : "quiet"}>${text}</p>`)}

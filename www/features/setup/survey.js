@@ -9,7 +9,7 @@ import { addStyles } from "../../lib/workers.js";
 import { SERIES_MAX, latencyBars, stalenessChart } from "./survey-charts.js";
 
 /** @typedef {import("../../run/app.js").App} App */
-/** @typedef {{facts: Record<string, string>, survey: import("../../../src/page/types.js").Survey}} Measurement */
+/** @typedef {{facts: Record<string, string>, source?: string, survey: import("../../../src/page/types.js").Survey}} Measurement */
 
 const SEEDS = 1000;
 /** Lines of a scenario's header that a survey depends on, beside the protocol and its settings. */
@@ -26,7 +26,7 @@ function factsOf({ run: { sheet, about } }, text) {
   };
 }
 
-/** Names a measurement by its differences from the others. @param {Measurement} own @param {Measurement[]} all */
+/** Names a measurement by its differences from the others. @param {Measurement} own @param {Pick<Measurement, "facts">[]} all */
 function labelOf({ facts }, all) {
   const sameProtocol = all.filter((other) => other.facts.protocol === facts.protocol);
   const differing = Object.entries(facts).filter(
@@ -50,13 +50,13 @@ export function createSurvey(app, show) {
 
   async function measure() {
     const text = app.run.playground.text();
-    const facts = factsOf(app, text);
+    const [facts, source] = [factsOf(app, text), app.run.playground.program()];
     [running, problem] = [new AbortController(), ""];
     show();
     const result = await runJob({ kind: "survey", text, seeds: SEEDS }, running.signal);
     [running, problem] = [null, result?.problem ?? ""];
     if (result?.survey) {
-      const made = { facts, survey: result.survey };
+      const made = { facts, source, survey: result.survey };
       const others = measurements.filter((other) => JSON.stringify(other) !== JSON.stringify(made));
       measurements = [...others, made].slice(-SERIES_MAX);
     }
@@ -64,7 +64,12 @@ export function createSurvey(app, show) {
   }
 
   return () => {
-    const series = measurements.map((one) => ({ label: labelOf(one, measurements), ...one.survey }));
+    /** @type {Measurement["facts"]} */
+    const present = measurements.length > 0 ? factsOf(app, app.run.playground.searchStart()) : {};
+    const source = app.savedRuns.drafts.protocol ?? app.run.playground.program();
+    // No label could tell two versions of a source apart.
+    const shown = measurements.filter((one) => one.facts.protocol !== present.protocol || one.source === source);
+    const series = shown.map((one) => ({ label: labelOf(one, [...shown, { facts: present }]), ...one.survey }));
     const advice = series.length > 0 && app.t("survey.again");
     return html`
       <details class="survey" ?hidden=${!app.run.about.workloads.some(({ id }) => id === "register")}

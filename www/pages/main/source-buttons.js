@@ -21,7 +21,12 @@ export function createSourceButtons(app) {
     if (about.openAt > 0 || playground.notes().length === 0) app.panels.show("script");
   };
   app.on("open", ({ isSame, replaces }) => isSame || replaces || showSql());
+  // Only the editor can tell whether a draft runs.
+  const showDraft = () =>
+    app.savedRuns.drafts.protocol && app.run.frame.figure.hasSessions && app.panels.show("script");
+  app.on("restored", showDraft);
   showSql();
+  showDraft();
 }
 
 /** @param {App} app @param {string} panel @param {string} iconName @param {import("../../locale/keys.js").Key} key */

@@ -9,7 +9,7 @@ import { isNarrow } from "../../lib/narrow.js";
 import { PLAYING_INTERVAL_MS, throttle } from "../../lib/throttle.js";
 import { addStyles } from "../../lib/workers.js";
 import { createSheet } from "../../ui/bottom-sheet.js";
-import { button, icon } from "../../ui/components.js";
+import { button, buttons, icon } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
 import { viewHistory } from "../../ui/view-history.js";
 
@@ -99,6 +99,8 @@ const TABS = [
     load: async () => (await Promise.all([import("../../features/share/share.js"), fetchMore()]))[0].create,
   },
 ];
+/** The panels with verdicts. Those of the last code that ran would pass for the editor's. */
+const WITH_VERDICTS = ["designs", "checks", "consistency", "explore"];
 /** For this long the touch that opened a panel could still press something in it. */
 const ARRIVES_MS = 350;
 
@@ -117,10 +119,13 @@ export function createTabs(host, app) {
   const sheet = createSheet(host, hide);
   let leaveEntry = () => {};
 
+  const awaitsDraft = () => WITH_VERDICTS.includes(current?.id ?? "") && app.savedRuns.hasDraft;
+
   /** Updates the current panel, after loading it if need be. */
   function updatePanel() {
     const entry = current;
     if (!entry || !app.run.playground) return;
+    if (awaitsDraft()) return void (entry.request = undefined);
     if (!entry.state) load(entry);
     deliver(entry);
   }
@@ -218,7 +223,17 @@ export function createTabs(host, app) {
   /** The panel renders into this element. @param {typeof entries[number]} entry */
   const body = (entry) => html`
     <div role="tabpanel" id="panel-${entry.id}" class="panel-${entry.id}" aria-labelledby="tab-${entry.id}" tabindex="0"
-      ?hidden=${entry !== current}></div>`;
+      ?hidden=${entry !== current || awaitsDraft()}></div>`;
+
+  function draftNotice() {
+    const isSql = app.run.frame.figure.hasSessions;
+    const edit = () => show(isSql ? "script" : "protocol", { focus: true });
+    return html`
+      <div class="panel">
+        <p class="warn" role="status">${app.t("tabs.draft")}</p>
+        ${buttons(button(app.t(isSql ? "sql.edit" : "protocol.edit"), edit, { look: "strong" }))}
+      </div>`;
+  }
 
   function showTabs() {
     sheet.edge.setAttribute("aria-label", app.t("tabs.high"));
@@ -228,7 +243,7 @@ export function createTabs(host, app) {
         <div role="tablist" class="tabs" aria-label=${app.t("tabs.label")} @keydown=${onTabKey}>${entries.map(tab)}</div>
         ${button(icon("cross"), hide, { look: "plain square", label: app.t("tabs.close") })}
       </div>
-      <div class="tab-bodies">${entries.map(body)}</div>`;
+      <div class="tab-bodies">${entries.map(body)}${awaitsDraft() && draftNotice()}</div>`;
     render(view, host);
   }
 
@@ -242,7 +257,7 @@ export function createTabs(host, app) {
     "change",
     throttle(update, () => (app.playback.playing ? PLAYING_INTERVAL_MS : 0)),
   );
-  app.on("selection", update);
+  app.on(["selection", "restored"], update);
   // It was opened for a node of the former run. The other panels open runs themselves, and go on with them.
   app.on("open", ({ isSame, replaces }) => !isSame && !replaces && current?.id === "inspector" && hide());
   app.on("language", showTabs);

@@ -7,16 +7,24 @@ import { MOODS, SIZES, addChip, addOpener } from "./style.js";
  * @import { Sheet } from "./style.js"
  */
 
+/** @type {Offer} */
+const PLAIN = { text: "", mood: "neutral", button: "", run: null };
+
+/** @param {Sheet} sheet @returns {Offer} */
+export const everyOrder = ({ orders, t }) => ({
+  ...PLAIN,
+  ...orders,
+  text: t("sessions.everyOrder", { result: orders?.text ?? "…" }),
+});
+
 /** Breaks the footer into lines. @param {Sheet} sheet @param {number} width */
-export function measureFooter({ view, orders, measurer, small: size, isInteractive, t }, width) {
-  /** @type {Offer} */
-  const plain = { text: "", mood: "neutral", button: "", run: null };
-  const search = { ...plain, ...orders, text: t("sessions.everyOrder", { result: orders?.text ?? "…" }) };
+export function measureFooter(sheet, width) {
+  const { view, measurer, small: size, isInteractive } = sheet;
   /** @type {Record<string, Offer | null>} */
   const offers = {
-    verdict: view.verdict && !view.isSerial ? { ...plain, text: view.verdict, mood: "bad" } : null,
+    verdict: view.verdict && !view.isSerial ? { ...PLAIN, text: view.verdict, mood: "bad" } : null,
     outcomes: view.outcomes,
-    orders: search,
+    orders: everyOrder(sheet),
   };
   const items = Object.entries(offers).flatMap(([key, offer]) => {
     if (!offer) return [];
@@ -30,7 +38,7 @@ export function measureFooter({ view, orders, measurer, small: size, isInteracti
 
 /** @param {Sheet} sheet @param {ReturnType<typeof measureFooter>} footer @param {import("../../geometry.js").Rect} area */
 export function addFooter(sheet, { items }, area) {
-  const { scene, small: size } = sheet;
+  const { scene, small: size, isInteractive } = sheet;
   let top = area.y;
   for (const { key, offer, font, buttonWidth, lines, h } of items) {
     const middle = top + h / 2;
@@ -41,6 +49,13 @@ export function addFooter(sheet, { items }, area) {
         const y = middle + (index - (lines.length - 1) / 2) * SIZES.lineEm * size;
         return scene.text(line, { x: area.x + 2, y }, { ...font, colour });
       });
+      if (isInteractive)
+        scene.controls.push({
+          key: `${key} text`,
+          bounds: { x: area.x, y: middle - h / 2, w: Math.max(...widths) + 4, h },
+          attributes: { "aria-label": offer.text },
+          target: { type: "notice", text: offer.text },
+        });
       if (!buttonWidth || !offer.run) return;
       const bounds = {
         x: area.x + Math.max(...widths) + SIZES.padding,

@@ -6,7 +6,7 @@ import english from "../../../locale/en.sessions.js";
 import { clamp } from "../../geometry.js";
 import { createContext } from "../context.js";
 import { addTables, addWaits } from "./aside.js";
-import { addFooter, measureFooter } from "./footer.js";
+import { addFooter, everyOrder, measureFooter } from "./footer.js";
 import { addLevels, levelsHeight } from "./levels.js";
 import { addLocks, locksHeight } from "./locks.js";
 import { addStatements, measureList } from "./statements.js";
@@ -24,6 +24,8 @@ const LOWER_EM = { wide: 10, narrow: 6, max: 19 };
 const LIST_MIN_EM = 8;
 /** An embedded run grows to show so many statements. */
 const GROWN_ROWS_MAX = 14;
+/** @type {Partial<Record<Data["view"]["levels"][number]["mood"], "bad" | "ok">>} */
+const CAPTION_MOODS = { bad: "bad", good: "ok" };
 
 /** By frame. @type {WeakMap<object, Data>} */
 const cache = new WeakMap();
@@ -48,6 +50,13 @@ function addLower(sheet, box, isWide) {
   const w = clamp(box.w * 0.28, 15 * small, 22 * small);
   addLocks(sheet, { ...box, w: box.w - w - SIZES.gap });
   (view.waits.length > 0 ? addWaits : addTables)(sheet, { ...box, x: box.x + box.w - w, w });
+}
+
+/** The last step of an order says nothing about the others, unless it shows their fault. @param {Sheet} sheet */
+function verdictOf(sheet) {
+  const { text, mood } = everyOrder(sheet);
+  const { verdict, isSerial, isDeadlock } = sheet.view;
+  return { text, mood: CAPTION_MOODS[mood], leads: verdict !== null && isSerial && !isDeadlock };
 }
 
 /** The figure has no space for callouts, so they go to the caption. @param {import("../context.js").Space} space */
@@ -79,6 +88,7 @@ function layout(space) {
   if (hasLower) addLower(sheet, { ...bounds, y: lowerY, h: lower }, isWide);
   addFooter(sheet, footer, { ...bounds, y: lowerY + (hasLower ? lower + gap / 2 : 0) });
   context.isAbridged = !hasLower || (listHeight < list.height && list.rows.length <= GROWN_ROWS_MAX);
+  context.verdict = verdictOf(sheet);
   context.scene.placer.reserve(bounds);
   return context;
 }
