@@ -147,7 +147,7 @@ test("code without a last line break opens again, and Undo keeps it", async () =
 test("no panel passes off the last code that ran as the editor's, or its invariants as all", async () => {
   const context = await browser.newContext(STILL);
   const page = await tab(context, ELECTION);
-  const source = "memory(n = 0)\ndef on_start():\n    broadcast(Ping())\ndef on_Ping(sender):\n    my.n += 1\n";
+  const source = "memory(n = 0)\ndef on_start():\n    broadcast(Ping())\ndef on_Ping(sender):\n    my.n = 1\n";
   await openText(page, `protocol written\nnodes 2\nprogram\n${source}def always_few(nodes):\n    return True\n`);
   await edit(page);
   await page.getByRole("button", { name: "Break it" }).click();
