@@ -11,6 +11,9 @@ pub type Timestamp = (u64, u64);
 
 /// The longest span of times without a date; a longer one may have passed midnight.
 const HALF_A_DAY: u64 = 12 * 60 * 60;
+/// A year of two digits from this one on is in the 20th century, as in POSIX.
+const FIRST_SHORT_YEAR: u16 = 69;
+const NANOSECONDS: u32 = 1_000_000_000;
 const MONTHS: [&str; 12] =
     ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
 const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
@@ -48,6 +51,7 @@ enum Scale {
 enum Problem {
     Unreadable,
     Ambiguous,
+    AmbiguousYear,
 }
 
 /// Reads the times of one file.
@@ -57,6 +61,10 @@ pub struct Clock {
     first: Option<(Scale, String, Timestamp)>,
     /// The order in dates such as `01/02/2026`, once a date has shown it.
     is_day_first: Option<bool>,
+    /// Each date such as `26.03.31`, as it is read and as it would be with the year first.
+    readings: Vec<([u16; 3], [u16; 3])>,
+    /// True once a date has had only one reading.
+    has_certain_date: bool,
 }
 
 impl Clock {
@@ -104,6 +112,11 @@ impl Clock {
                 "the date “{0}” may begin with its day or its month; write dates like 2026-03-01",
                 shown
             ),
+            Problem::AmbiguousYear => phrase!(
+                "the order of the dates depends on whether they begin with the day or the year, as at \
+                 “{0}”; write dates like 2026-03-01",
+                shown
+            ),
         })?;
         let first = self.first.get_or_insert_with(|| (scale.clone(), shown.to_owned(), time));
         if first.0 != scale {
@@ -122,7 +135,7 @@ impl Clock {
 
     fn date(&mut self, text: &str) -> Result<(Scale, Timestamp), Problem> {
         if let Some(time) = iso(text) {
-            return Ok(time);
+            return self.note_certain_date().map(|()| time);
         }
         let (mut before, time, after) = around_time(text).ok_or(Problem::Unreadable)?;
         let mut suffix = Suffix::read(after).ok_or(Problem::Unreadable)?;
@@ -164,25 +177,58 @@ impl Clock {
             }
         }
         numbers.extend(year);
-        let in_full = |year: u16| if year < 100 { 2000 + year } else { year };
         let (first, second, year) = match (&numbers[..], month) {
             (&[year @ 100..=9999, month, day], None) | (&[year @ 100..=9999, day], Some(month)) => {
-                return Ok([year, month, day]);
+                return self.note_certain_date().map(|()| [year, month, day]);
+            }
+            (&[day, year], Some(month))
+                if text.trim().starts_with(|it: char| it.is_ascii_digit()) =>
+            {
+                return self.day_first(day, month, year);
             }
             (&[day, year], Some(month)) => return Ok([in_full(year), month, day]),
             (&[first, second, year], None) => (first, second, year),
             _ => return Err(Problem::Unreadable),
         };
-        // Dates with points always begin with the day. `26/03/01` may even begin with the year.
+        // Dates with points never begin with the month. `26/03/01` may begin with any of the three.
         let is_day_first = text.contains('.') || first > 12 && year >= 100;
         if is_day_first || first <= 12 && second > 12 {
             self.is_day_first.get_or_insert(is_day_first);
         }
         match self.is_day_first {
-            Some(true) => Ok([in_full(year), second, first]),
+            Some(true) => self.day_first(first, second, year),
             None if first != second || year < 100 => Err(Problem::Ambiguous),
             _ => Ok([in_full(year), first, second]),
         }
+    }
+
+    /// A date that begins with its day. With a year of two digits it may begin with the year instead, which
+    /// is harmless as long as both readings put the file's dates in the same order.
+    fn day_first(&mut self, day: u16, month: u16, year: u16) -> Result<[u16; 3], Problem> {
+        let (date, other) = ([in_full(year), month, day], [in_full(day), month, year]);
+        if year >= 100 {
+            self.note_certain_date()?;
+        } else if (1..=31).contains(&year) && !self.readings.contains(&(date, other)) {
+            let disagrees = |known: &(_, _)| date.cmp(&known.0) != other.cmp(&known.1);
+            if self.has_certain_date || self.readings.iter().any(disagrees) {
+                return Err(Problem::AmbiguousYear);
+            }
+            self.readings.push((date, other));
+        }
+        Ok(date)
+    }
+
+    fn note_certain_date(&mut self) -> Result<(), Problem> {
+        self.has_certain_date = true;
+        if self.readings.is_empty() { Ok(()) } else { Err(Problem::AmbiguousYear) }
+    }
+}
+
+fn in_full(year: u16) -> u16 {
+    match year {
+        ..FIRST_SHORT_YEAR => 2000 + year,
+        FIRST_SHORT_YEAR..100 => 1900 + year,
+        _ => year,
     }
 }
 
@@ -195,7 +241,16 @@ fn iso(text: &str) -> Option<(Scale, Timestamp)> {
         None => (Scale::Local(text.split_once('[').unwrap_or_default().1.to_owned()), 0),
     };
     let seconds = u64::try_from(since.as_secs() - i64::from(offset)).ok()?;
-    Some((scale, (seconds, u64::from(since.subsec_nanos().unsigned_abs()) * 1_000_000_000)))
+    // `jiff` reads the second 60 as 59. A fraction above one keeps it between its neighbours.
+    let leap = u32::from(local.second() == 59 && is_leap_second(text)) * NANOSECONDS;
+    let nanoseconds = since.subsec_nanos().unsigned_abs() + leap;
+    Some((scale, (seconds, u64::from(nanoseconds) * u64::from(NANOSECONDS))))
+}
+
+/// True if a time in ISO 8601 has the second 60.
+fn is_leap_second(text: &str) -> bool {
+    let time = text.split_once(['T', 't', ' ']).unwrap_or_default().1;
+    time.bytes().filter(|byte| *byte != b':').nth(4) == Some(b'6')
 }
 
 /// Splits a text around its time of day, such as `9:05:01.5`.
@@ -298,6 +353,14 @@ mod tests {
             ["2026-10-25 02:59:59+02", "2026-10-25 02:00:00+01"],
             ["2026-03-13 23:59:59.9", "2026-03-14"],
             ["9:59:59.5", "10:00:00"],
+            ["2016-12-31T23:59:59.9Z", "2016-12-31T23:59:60.1Z"],
+            ["2016-12-31T23:59:60.9Z", "2017-01-01T00:00:00Z"],
+            ["20170101T075959.5+0800", "20170101T075960+0800"],
+            ["31.12.2016 23:59:59,5", "31.12.2016 23:59:60"],
+            ["23:59:59.5", "23:59:60.25"],
+            ["13.03.26 23:59:59", "14.03.26 00:00:01"],
+            ["26.03.30 23:59:59", "26.03.31 00:00:01"],
+            ["12/31/99 23:59:59", "01/01/00 00:00:01"],
         ] {
             assert!(read(&rising).unwrap().is_sorted_by(|one, next| one < next), "{rising:?}");
         }
@@ -308,6 +371,11 @@ mod tests {
         for (texts, part) in [
             (&["01/02/2026 10:00:01"][..], "its day or its month"),
             (&["26/03/01 10:00:01"], "its day or its month"),
+            (&["26.03.31 23:59:59", "26.04.01 00:00:01"], "the day or the year"),
+            (&["31.12.25 23:59:59", "01.01.26 00:00:01"], "the day or the year"),
+            (&["26-Mar-31 23:59:59", "26-Apr-01 00:00:01"], "the day or the year"),
+            (&["26.03.31 23:59:59", "2026-04-01 00:00:01"], "the day or the year"),
+            (&["2026/3/31 23:59:59", "26.04.01 00:00:01"], "the day or the year"),
             (&["13/02/2026 10:00:01", "02/14/2026 10:00:01"], "expected a number"),
             (&["2026-03-01 10:00:01+00", "2026-03-01 10:00:02"], "cannot be compared"),
             (&["2026-10-25 02:59:59 CEST", "2026-10-25 02:00:00 CET"], "cannot be compared"),

@@ -233,7 +233,8 @@ impl<'a, 'c> Pairing<'a, 'c> {
             }
             (kind, Some(ProcessState::Operation(open, before))) => {
                 let pair = &mut self.pairs[*open];
-                if pair.call.function != event.function || pair.call.key != event.key {
+                let has_other_key = event.key.is_some() && pair.call.key != event.key;
+                if pair.call.function != event.function || has_other_key {
                     let line = pair.call.line;
                     let (request, response) = (&pair.call.function, &event.function);
                     return unexpected(phrase!(

@@ -115,11 +115,6 @@ impl EventReader {
             };
             *slot = Some(found);
         }
-        // Jepsen writes these fields in every event, and has no other names for keys and values.
-        let is_of_jepsen = !self.is_table
-            && index.is_some()
-            && value.is_some()
-            && matches!(moment, Some(Value::Integer(_)));
         let value = value.unwrap_or(Value::Nil);
         let event = Event {
             line,
@@ -139,12 +134,11 @@ impl EventReader {
             (Kind::Invoke, "write" | "put") => Carries::Argument,
             _ => Carries::Neither,
         };
-        let has_value = |of| is_of_jepsen || carries == of && event.value != Value::Nil;
+        let has_value = |of| carries == of && event.value != Value::Nil;
         let has = Has {
             time: moment.is_some(),
             outcome: true,
-            key: is_of_jepsen
-                || event.key.is_some()
+            key: event.key.is_some()
                 || event.function == "txn"
                 || event.kind == Kind::Invoke
                     && event.function != "cas"
@@ -152,7 +146,7 @@ impl EventReader {
             argument: has_value(Carries::Argument),
             result: has_value(Carries::Result),
         };
-        self.unknown.begin(has, carries);
+        self.unknown.begin(has, carries, event.kind == Kind::Invoke);
         index.iter().for_each(|index| self.unknown.add(line, "index", index));
         for (name, found) in &others {
             let name = name.word().unwrap_or("…");

@@ -70,7 +70,7 @@ pub(super) fn read(
         let key = !record.key.is_empty() || matches!(record.command, Command::Transaction(_));
         let has =
             Has { time: has_return, outcome: outcome.is_some(), key, argument: true, result: true };
-        unknown.begin(has, Carries::Neither);
+        unknown.begin(has, Carries::Neither, false);
         line.check_fields(&record, outcome, &mut unknown)?;
         has_sessions |= record.session > 0;
         spans.push(span);

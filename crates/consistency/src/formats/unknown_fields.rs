@@ -84,6 +84,8 @@ struct Field {
     /// The first line with a value.
     line: u32,
     filled: u32,
+    /// The number of calls among the events that have the field.
+    calls: u32,
     /// The first values, each with its number of occurrences.
     values: Vec<(String, u32)>,
     has_failure: bool,
@@ -103,6 +105,8 @@ struct Field {
 pub(super) struct UnknownFields {
     has_events: bool,
     rows: u32,
+    calls: u32,
+    is_call: bool,
     has: Has,
     row: Has,
     carries: Carries,
@@ -115,7 +119,8 @@ impl UnknownFields {
     }
 
     /// Begins a row.
-    pub fn begin(&mut self, row: Has, carries: Carries) {
+    pub fn begin(&mut self, row: Has, carries: Carries, is_call: bool) {
+        (self.calls, self.is_call) = (self.calls + u32::from(is_call), is_call);
         (self.rows, self.row, self.carries) = (self.rows + 1, row, carries);
         self.has.time |= row.time;
         self.has.outcome |= row.outcome;
@@ -150,6 +155,7 @@ impl UnknownFields {
             field.line = line;
         }
         field.filled += 1;
+        field.calls += u32::from(self.is_call);
         field.is_beside_argument |= self.carries == Carries::Argument;
         field.is_beside_result |= self.carries == Carries::Result;
         field.is_beside_no_outcome |= !self.row.outcome;
@@ -210,11 +216,15 @@ impl UnknownFields {
             };
             let is_beside_gap =
                 !has.argument && field.is_beside_argument || !has.result && field.is_beside_result;
-            // A call and its return have the same key.
+            // A call and its return have the same key, which a recorder may write in the call alone.
             let is_paired = field.filled == rows && 2 * counted >= 3 * distinct;
+            let is_in_each_call = field.calls == self.calls
+                && field.filled < rows
+                && (counted > distinct || self.calls <= FEW)
+                && !field.has_fractions();
             [
                 ("time", has_times && field.is_unsorted && (field.has_dates || are_unique)),
-                ("key", !has.key && is_data && distinct > 1 && is_paired),
+                ("key", !has.key && is_data && distinct > 1 && (is_paired || is_in_each_call)),
                 ("value", is_data && is_beside_gap),
             ]
         } else {
