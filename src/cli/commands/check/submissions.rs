@@ -22,6 +22,15 @@ const LINK: &str = "link";
 /// Parts of the titles of columns. Without them, a student is named by all cells beside the link.
 const NAME_TITLES: [&str; 3] = ["name", "student", "姓名"];
 const LINK_TITLES: [&str; 3] = ["link", "url", "链接"];
+/// The words of which a whole title consists. “No link yet” and “Student A” have others, too.
+const TITLE_WORDS: &str = "\
+    name names surname username firstname lastname fullname nickname student students author user login \
+    who id number email e mail address timestamp time date team group first last full given family link \
+    links url answer answers solution submission homework share playground your the to of vorname \
+    nachname wer antwort lösung nom prénom lien réponse nombre enlace respuesta nome имя фио ссылка \
+    姓名 名字 学生 学生姓名 学号 链接 作业链接 答案 作业 提交时间 名前 氏名 リンク 이름 링크";
+const MAY_BE_HEADER: &str =
+    "if this line is the header, name its columns with --column name=TITLE,link=TITLE";
 
 /// One answer of a file.
 pub(super) struct Submission {
@@ -123,7 +132,10 @@ fn in_lines(content: &str, claims: &[find::Found], is_column: bool) -> Submissio
         // An address that lost its end is somebody's answer, too.
         if content.contains("://") {
             all.push(at(line, Err(NO_CODE.to_owned())));
-        } else if is_column && line > 1 && content.contains(char::is_alphanumeric) {
+        } else if is_column
+            && !(line == 1 && is_title(content))
+            && content.contains(char::is_alphanumeric)
+        {
             let name = content.trim().chars().take(NAME_MAX).collect();
             all.push(Submission { line, name, source: Err(NO_CODE.to_owned()) });
         } else if content.contains(char::is_alphanumeric) {
@@ -189,29 +201,27 @@ fn has_part(title: &str, parts: &[&str]) -> bool {
     parts.iter().any(|part| title.contains(part))
 }
 
-/// The number of a row's cells that look like the title of names or of links.
-fn known_titles(row: &Row<'_>, mapping: &Mapping) -> usize {
-    let is_known = |title: &String| {
-        let is_usual =
-            has_part(title, &NAME_TITLES) && !is_personal(title) || has_part(title, &LINK_TITLES);
-        is_usual || mapping.columns().any(|(_, name)| name == title)
-    };
-    row.filled().map(title).filter(is_known).count()
+/// True for a cell that is a title by all its words, or that asks the student for something.
+fn is_title(cell: &str) -> bool {
+    let cell = cell.to_lowercase();
+    let words = || cell.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+    let is_known = |word: &str| TITLE_WORDS.split_whitespace().any(|known| known == word);
+    let is_question =
+        words().any(|word| word == "your") && words().any(|it| [NAME, LINK].contains(&it));
+    !cell.contains('@') && (is_question || words().any(|it| it.len() > 1) && words().all(is_known))
 }
 
-/// True for a cell such as `student-3` or `ada@example.org`.
-fn is_personal(cell: &str) -> bool {
-    cell.contains(|c: char| c.is_ascii_digit() || c == '@')
-}
-
-/// The index of the header: of the rows above the first link, that with the most known titles.
+/// The index of the header: of the rows above the first link, that with the most titles. A first student
+/// without a link has the shape of a header, so a row needs a title or the user's word to be one.
 fn header_of(table: &Table<'_>, mapping: &Mapping) -> Option<usize> {
+    let is_mapped = |cell: &str| mapping.columns().any(|(_, name)| name == title(cell));
     let above =
         table.rows.iter().take(LINES_ABOVE_MAX).take_while(|row| !row.filled().any(has_address));
     let ranked = above.enumerate().filter_map(|(index, row)| {
-        let (known, filled) = (known_titles(row, mapping), row.filled().count());
-        let is_student = known < 2 && is_personal(row.text(0)) && mapping.is_empty();
-        (filled > 1 && !is_student).then_some((known, filled, Reverse(index)))
+        let is_named = |cell: &&str| is_mapped(cell) || mapping.ignores(&title(cell), true);
+        let (named, filled) = (row.filled().filter(is_named).count(), row.filled().count());
+        let titles = row.filled().filter(|cell| is_title(cell)).count();
+        (filled > 1 && named + titles > 0).then_some((named, titles, filled, Reverse(index)))
     });
     ranked.max().map(|(.., Reverse(index))| index)
 }
@@ -266,15 +276,7 @@ impl Columns {
 fn in_table(input: &Text, mapping: &Mapping) -> Result<Option<Submissions>, Diagnostic> {
     let is_declared = is_table_name(&input.name) || mapping.columns().next().is_some();
     let Some(mut table) = rows_of(input, is_declared)? else { return Ok(None) };
-    let mut doubt = None;
     if let Some(index) = header_of(&table, mapping) {
-        // A first student without a link looks like a header, unless the titles tell otherwise.
-        let header = &table.rows[index];
-        let is_doubtful = mapping.is_empty() && known_titles(header, mapping) < 2;
-        doubt = is_doubtful.then(|| {
-            let titles = listed(header.filled().map(|cell| format!("`{cell}`")));
-            format!("Took line {} for the header: {titles}.", header.line)
-        });
         table = table.with_header(index);
     }
     let Columns { links, names } = Columns::of(&table, mapping).map_err(|message| {
@@ -289,7 +291,14 @@ fn in_table(input: &Text, mapping: &Mapping) -> Result<Option<Submissions>, Diag
         let name: String = Vec::from_iter(name).join(" ").chars().take(NAME_MAX).collect();
         let claims = links.iter().flat_map(|column| find::claims("", row.text(*column)));
         let mut sources: Vec<_> = claims.map(|found| source_in(&found.claim)).collect();
-        sources.extend(sources.is_empty().then(|| Err(NO_CODE.to_owned())));
+        if sources.is_empty() {
+            let may_be_header = table.header_line == 0 && all.is_empty();
+            sources.push(Err(if may_be_header {
+                format!("{NO_CODE}; {MAY_BE_HEADER}")
+            } else {
+                NO_CODE.to_owned()
+            }));
+        }
         let line = row.line as usize;
         all.extend(sources.into_iter().map(|source| Submission {
             line,
@@ -297,7 +306,7 @@ fn in_table(input: &Text, mapping: &Mapping) -> Result<Option<Submissions>, Diag
             source,
         }));
     }
-    let omissions = doubt.into_iter().chain(omissions(&table, &[links, names].concat())).collect();
+    let omissions = omissions(&table, &[links, names].concat());
     Ok(Some(Submissions { all, omissions }))
 }
 
