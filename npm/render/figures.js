@@ -14,6 +14,7 @@ import { slideScenes } from "../../www/features/share/slides.js";
 import { fetchWords } from "../../www/i18n/i18n.js";
 import { InputError, warn } from "./errors.js";
 import { unmetExpectations } from "./expectations.js";
+import { figureFailures } from "./failures.js";
 import { openTable } from "./table.js";
 
 /**
@@ -90,6 +91,7 @@ async function openRun({ kind, value }, { at, isOpening, table, ...look }) {
   if (at) checkReached(at, page.run, recorded);
   const isChosen = at || isOpening || (kind === "link" && playground.cursor().index > 0);
   const nowMs = isChosen ? undefined : goToTitleStep(playground);
+  if (!isBuiltIn) (await figureFailures(playground)).forEach(warn);
   return {
     step: playground.cursor().index,
     address,

@@ -146,8 +146,12 @@ pub(crate) trait Machine: Renamer {
         recent: RecentSteps<'_>,
         sent: &[(NodeId, &Opaque)],
     ) -> Option<LaneAdditions>;
-    /// A mistake in the source of the figure that shows in the last of the steps.
-    fn figure_failure(&self, recent: RecentSteps<'_>) -> Option<(NodeId, super::Fault)>;
+    /// The mistakes in the source of the figure that show in the last of the steps.
+    fn figure_failures(
+        &self,
+        recent: RecentSteps<'_>,
+        sent: &[(NodeId, &Opaque)],
+    ) -> Vec<(NodeId, super::Fault)>;
     /// The protocol's own words for a step.
     fn wording(&self, step: &NodeStep<'_>) -> Option<Wording>;
     /// Turns the values of a view into words for a reader.
@@ -407,8 +411,14 @@ impl<P: Protocol> Machine for Typed<P> {
         P::default().lane_additions(&Observation::new(recent)?, &mut sent)
     }
 
-    fn figure_failure(&self, recent: RecentSteps<'_>) -> Option<(NodeId, super::Fault)> {
-        P::default().figure_failure(&Observation::new(recent)?)
+    fn figure_failures(
+        &self,
+        recent: RecentSteps<'_>,
+        sent: &[(NodeId, &Opaque)],
+    ) -> Vec<(NodeId, super::Fault)> {
+        let mut sent = sent.iter().map(|(from, message)| (*from, seen(&***message)));
+        Observation::new(recent)
+            .map_or_else(Vec::new, |it| P::default().figure_failures(&it, &mut sent))
     }
 
     fn put_in_words(&self, view: &mut NodeView, disk: &dyn Any, node: Option<&Opaque>, nodes: u16) {

@@ -263,10 +263,14 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
         None
     }
 
-    /// A mistake in the source of the figure that shows in the last of the steps, and at which node.
+    /// The mistakes in the source of the figure that show in the last of the steps, each with its node.
     #[doc(hidden)] // For user-defined protocols alone.
-    fn figure_failure(&self, _seen: &Observation<'_, Self>) -> Option<(NodeId, Fault)> {
-        None
+    fn figure_failures(
+        &self,
+        _seen: &Observation<'_, Self>,
+        _sent: &mut dyn Iterator<Item = (NodeId, &Self::Message)>,
+    ) -> Vec<(NodeId, Fault)> {
+        Vec::new()
     }
 
     /// The protocol's own words for a step; `None` for the generic sentence.

@@ -16,11 +16,18 @@ impl World {
         self.machine.figure(recent)
     }
 
-    /// A mistake in the source of the figure that shows in the step that led here.
-    pub(crate) fn figure_failure(&self, before: Option<&World>) -> Option<(NodeId, Fault)> {
+    /// The mistakes in the source of the figure that show in the step that led here.
+    pub(crate) fn figure_failures(&self, before: Option<&World>) -> Vec<(NodeId, Fault)> {
+        let new =
+            self.network.in_flight().filter(|it| before.is_none_or(|old| !old.is_in_flight(it.id)));
+        let sent = Vec::from_iter(new.filter_map(|envelope| match &envelope.payload {
+            Payload::Protocol(message) => Some((envelope.from.node()?, message)),
+            _ => None,
+        }));
         let steps: Vec<&dyn Observed> =
             before.into_iter().chain([self]).map(|it| it as &dyn Observed).collect();
-        self.machine.figure_failure(RecentSteps { steps: &steps, keys: 0, is_manual: false })
+        self.machine
+            .figure_failures(RecentSteps { steps: &steps, keys: 0, is_manual: false }, &sent)
     }
 
     /// What the protocol adds to a space-time diagram in the step that led here, with a phase for each of

@@ -283,6 +283,24 @@ test("a poster is inside a self-closing element, as a Markdown image in MDX", (c
   assert.match(read("b.mdx"), /"en">\[!\[.*\)<\/consensus-playground> end/);
 });
 
+test("each failing function of a figure is named", (context) => {
+  const source = `memory(n = 0)
+def on_start():
+    broadcast(Ping(0))
+def on_Ping(sender, count):
+    my.n += 1
+def share():
+    return 1 // 0
+def ping_label(count):
+    return 1 // count
+show(arrange = "lanes", band = "share")
+show(message = "Ping", label = "ping_label")
+`;
+  const { ends } = folderWith(context, { "bad.py": source, "good.py": source.replaceAll("//", "+") });
+  assert.match(ends(0, "bad.py -o a.svg").stderr, /“share” fails in line 7.*\n.*“ping_label” fails in line 9.*\n$/);
+  assert.equal(ends(0, "good.py -o b.svg").stderr, "");
+});
+
 test("an unmet expectation fails a document, and is a warning for one run", (context) => {
   const unmet = `${RUN}expect leader n1\n`;
   const block = `~~~consensus\n${unmet}~~~\n`;

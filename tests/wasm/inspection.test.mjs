@@ -105,7 +105,7 @@ test("a function of the figure that fails is found with its line, node and step"
   assert.match(failure("table = 'f'", "", "1 // (my.n - 1)").message, /step 1\)$/);
   assert.match(failure("table = 'f'", "", "1 // 0", 3).message, /step 3\)$/);
   assert.match(failure("stamp = 'f'", "message", "message['none']").message, /step 1\)$/);
-  assert.match(failure("message = 'Ping', label = 'f'", "count", "1 // count").message, /step 1\)$/);
+  assert.match(failure("message = 'Ping', label = 'f'", "count", "1 // count").message, /step 0\)$/);
 });
 
 test("no function of a built-in source's figure fails", () => {

@@ -38,12 +38,13 @@ pub(super) struct PictureCache {
 }
 
 impl Session {
-    /// The first function of a source's figure that fails at the steps `from..to` of the present branch.
-    pub(crate) fn figure_failure(&self, from: u64, to: u64) -> Option<TextProblem> {
+    /// The first failure on each line of a source's figure, at the steps `from..to` of the present branch.
+    pub(crate) fn figure_failures(&self, from: u64, to: u64) -> Vec<TextProblem> {
+        let mut problems: Vec<TextProblem> = Vec::new();
         let (timeline, branch) = (&self.timeline, self.timeline.cursor().branch);
         let to = to.min(timeline.length(branch) + 1).min(from + STEPS_MAX);
         if from >= to || timeline.world().config().nodes > TILED_NODES_MAX {
-            return None;
+            return problems;
         }
         let mut before = from.checked_sub(1).map(|step| timeline.world_at(branch, step));
         let work = before.as_ref().map_or(0, World::work);
@@ -57,10 +58,13 @@ impl Session {
                     world.node_step(before.as_ref()?, &timeline.action(branch, step - 1)?.kind)?;
                 Some((step.node, world.config().code()?.sentence_failure(&step)?))
             };
-            if let Some((node, fault)) = world.figure_failure(before.as_ref()).or_else(in_sentence)
+            for (node, fault) in
+                world.figure_failures(before.as_ref()).into_iter().chain(in_sentence())
             {
-                let message = phrase!("{0} (at {1}, step {2})", fault.message, node, step);
-                return Some(TextProblem { line: fault.line, column: fault.column, message });
+                if problems.iter().all(|known| known.line != fault.line) {
+                    let message = phrase!("{0} (at {1}, step {2})", fault.message, node, step);
+                    problems.push(TextProblem { line: fault.line, column: fault.column, message });
+                }
             }
             // Replaying costly actions would hold up the editor.
             if world.work().saturating_sub(work) > SLICE_WORK {
@@ -68,7 +72,7 @@ impl Session {
             }
             before = Some(world);
         }
-        None
+        problems
     }
 
     /// The picture of the present step, ready for layout.

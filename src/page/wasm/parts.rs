@@ -32,6 +32,7 @@ pub(crate) const PARTS: &[Part] = &[
             "playground_invariantsConclusion",
             "playground_expectations",
             "playground_figureFailure",
+            "playground_figureFailures",
             "playground_fingerprint",
             "playground_formulas",
             "playground_fromLink",

@@ -71,7 +71,13 @@ impl Playground {
     /// The first function of the source's figure that fails at the steps `from..to`.
     #[wasm_bindgen(js_name = figureFailure, unchecked_return_type = "TextProblem | null")]
     pub fn figure_failure(&self, from: u32, to: u32) -> Result<JsValue, JsValue> {
-        plain(&self.session.figure_failure(from.into(), to.into()))
+        plain(&self.session.figure_failures(from.into(), to.into()).first())
+    }
+
+    /// All of them, one for each line.
+    #[wasm_bindgen(js_name = figureFailures, unchecked_return_type = "TextProblem[]")]
+    pub fn figure_failures(&self, from: u32, to: u32) -> Result<JsValue, JsValue> {
+        plain(&self.session.figure_failures(from.into(), to.into()))
     }
 
     /// The messages that a liar can make now, one a line; undefined for an honest node.

@@ -270,8 +270,12 @@ impl Protocol for Written {
         figure::lanes::additions(seen, &sent.collect::<Vec<_>>())
     }
 
-    fn figure_failure(&self, seen: &Observation<'_, Self>) -> Option<(NodeId, Fault)> {
-        figure::failure::first(seen)
+    fn figure_failures(
+        &self,
+        seen: &Observation<'_, Self>,
+        sent: &mut dyn Iterator<Item = (NodeId, &Self::Message)>,
+    ) -> Vec<(NodeId, Fault)> {
+        figure::failure::all(seen, sent)
     }
 
     fn wording(&self, step: &NodeStep<'_>) -> Option<Wording> {

@@ -1,7 +1,8 @@
-//! The functions of `show(…)` that fail. The figure passes over them in silence, so the editor asks.
+//! The functions of `show(…)` that fail. The figure passes over them, so the editor and `render` ask.
 
-use language::Value;
+use language::{Problem, Value};
 
+use super::super::state::Message;
 use super::label;
 use super::sources::{Seen, Sources};
 use crate::model::ids::NodeId;
@@ -13,16 +14,23 @@ const PLAIN: [&str; 7] = ["sentence", "arrange", "name", "during", "message", "r
 /// The words whose functions are asked at a message's sender.
 const AT_SENDER: [&str; 2] = ["main", "phase"];
 
-/// The first failure at this step, and its node. Functions of a message get the one that has just arrived.
-pub fn first(seen: &Seen<'_>) -> Option<(NodeId, Fault)> {
-    let code = super::super::code_of(seen.disk(NodeId(0)))?;
+/// The failures at this step, each with its node. Functions of a message get the one that has just arrived,
+/// and labels get the `sent` ones, which may never arrive.
+pub fn all(
+    seen: &Seen<'_>,
+    sent: &mut dyn Iterator<Item = (NodeId, &Message)>,
+) -> Vec<(NodeId, Fault)> {
+    let Some(code) = super::super::code_of(seen.disk(NodeId(0))) else { return Vec::new() };
     let seen_before = seen.before();
     let now = Sources::new(seen, &code.program);
     let before = seen_before.as_ref().map(|seen| Sources::new(seen, &code.program));
     let calls =
         || code.program.show_calls().filter(|call| call.iter().all(|it| *it.0 != *"message"));
-    let failure_at = |id: NodeId| {
-        let received = seen.received(id).filter(|(from, _)| !seen.disk(*from).is_liar);
+    // The fields and messages of a Byzantine node mean nothing, and are not drawn.
+    let is_honest = |id: NodeId| !seen.disk(id).is_liar;
+    let mut problems = Vec::new();
+    for id in seen.ids().filter(|id| is_honest(*id)) {
+        let received = seen.received(id).filter(|(from, _)| is_honest(*from));
         let of_word = |(word, name): &(std::sync::Arc<str>, Value)| {
             let Value::Text(name) = name else { return None };
             let _meter = Meter::start(super::WORK_MAX);
@@ -36,16 +44,13 @@ pub fn first(seen: &Seen<'_>) -> Option<(NodeId, Fault)> {
                 Some((id, now.evaluate(name, id, None)?.err()?))
             }
         };
-        let of_label = |word| Some((id, label::evaluate(received?.1, word)?.err()?));
-        calls()
-            .flatten()
-            .find_map(of_word)
-            .or_else(|| ["label", "colour"].into_iter().find_map(of_label))
-    };
-    // The fields of a Byzantine node mean nothing, and are not drawn.
-    let (id, problem) = seen.ids().filter(|id| !seen.disk(*id).is_liar).find_map(failure_at)?;
-    Some((
-        id,
-        Fault { line: problem.spot.line, column: problem.spot.column, message: problem.text },
-    ))
+        problems.extend(calls().flatten().filter_map(of_word));
+    }
+    for (from, message) in sent.filter(|(from, _)| is_honest(*from)) {
+        let of_label = |word| Some((from, label::evaluate(message, word)?.err()?));
+        problems.extend(["label", "colour"].into_iter().filter_map(of_label));
+    }
+    let fault =
+        |it: Box<Problem>| Fault { line: it.spot.line, column: it.spot.column, message: it.text };
+    problems.into_iter().map(|(id, problem)| (id, fault(problem))).collect()
 }

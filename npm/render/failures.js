@@ -1,0 +1,33 @@
+// Names the functions of `show(…)` that fail. A picture would only lack their parts.
+
+import { callCoreAsync } from "../../www/core/engine.js";
+
+/** The core examines at most so many steps in one call, which is as far as a figure looks back. */
+const WINDOW = 96;
+/** Of a longer run, only the steps that lead to the drawn one are examined as well. */
+const STEPS_MAX = 20 * WINDOW;
+
+/**
+ * A sentence for each line of the source code at which the figure fails.
+ * @param {import("../../www/core/types.js").Playground} playground at the step that is drawn
+ * @returns {Promise<string[]>}
+ */
+export async function figureFailures(playground) {
+  const lines = playground.program()?.split("\n");
+  if (!lines) return [];
+  const { index, length } = playground.cursor();
+  const starts = Array.from({ length: Math.ceil(Math.min(length + 1, STEPS_MAX) / WINDOW) }, (_, it) => it * WINDOW);
+  if (index >= STEPS_MAX) starts.push(index + 1 - WINDOW);
+  /** @type {Map<number, string>} */
+  const sentences = new Map();
+  for (const from of starts)
+    for (const { line, message } of await callCoreAsync(() => playground.figureFailures(from, from + WINDOW))) {
+      const name = lines
+        .slice(0, line)
+        .flatMap((text) => /^def\s+(\w+)/.exec(text)?.[1] ?? [])
+        .at(-1);
+      const place = `${name ? `“${name}”` : "it"} fails in line ${line} of the source code`;
+      if (!sentences.has(line)) sentences.set(line, `the figure shows less, since ${place}: ${message}`);
+    }
+  return [...sentences.values()];
+}
