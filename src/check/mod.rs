@@ -5,4 +5,4 @@ mod replay;
 
 pub use crate::experiments::actions::sample_run;
 pub use quick_test::QuickTest;
-pub use replay::{REPRODUCED, RUN_LIMIT, Replay};
+pub use replay::{REPRODUCED, Replay};

@@ -4,18 +4,21 @@ use stdx::conclusion::{Conclusion, Findings, LIMIT};
 use stdx::wording::counted;
 use stdx::{Phrase, Say};
 
+use super::Replay;
 use crate::experiments::actions::sample_run;
 use crate::experiments::sweep::{self, Sweep};
 use crate::explore::{self, Exploration, Progress, SearchFacts};
-use crate::model::caveat::Caveat;
+use crate::model::caveat::{Caveat, UNTESTED_RULES};
 use crate::model::ids::RuleSet;
 use crate::scenario::Scenario;
 use crate::timeline::{BranchId, Timeline};
 
 /// The seeds that test a consistency model.
 const SEEDS: u64 = 20;
-/// A sample of states. It has no faults, since the source code may assume that there are none.
+/// A sample of states without faults, in which liveness is checked too.
 const SHORT_SEARCH: &str = "only\nproperty invariants\nstates 200\nbudget timers=0";
+/// The beginning of the search that `explore` makes without options.
+const DEFAULT_SEARCH: &str = "only\nproperty invariants\nstates 2000";
 /// The budget for source code that does nothing by itself.
 const STIMULUS: &str = ",commands=1,operations=1";
 /// The most states in the search of a design.
@@ -46,7 +49,50 @@ impl QuickTest {
         } else {
             run_without_faults(scenario, deadline)
         };
+        let tested = tested.and_then(|test| test.with_default_budget(scenario, deadline));
         tested.unwrap_or_else(|conclusion| QuickTest { conclusion, notes: Vec::new() })
+    }
+
+    /// For a design whose `sample` run violates an invariant only beyond the declared bounds: the test within
+    /// them, and a sentence on that run.
+    pub fn within_bounds(
+        scenario: &Scenario,
+        sample: &Replay<'_>,
+        deadline: Deadline<'_>,
+    ) -> Option<(Self, String)> {
+        let design = scenario.config.design().filter(|_| sample.has_only_violations())?;
+        let excess = sweep::design::beyond_budget(sample.scenario());
+        if excess.is_none() && design.constraint().is_none() && design.max_copies().is_none() {
+            return None;
+        }
+        let test = QuickTest::of(scenario, true, deadline);
+        let is_beyond =
+            test.conclusion.holds() || excess.is_some() && !test.conclusion.is_violated();
+        let violation = sample.conclusion().summary().to_string();
+        let violation = violation.trim_start_matches("The run ").trim_end_matches('.');
+        let excess = excess.unwrap_or_default();
+        is_beyond.then(|| {
+            (test, format!("A run {violation}, but only beyond the declared bounds.{excess}"))
+        })
+    }
+
+    /// Adds the beginning of the search of `explore`, for source code that was tested by other means.
+    fn with_default_budget(mut self, scenario: &Scenario, deadline: Deadline<'_>) -> Tested {
+        let config = &scenario.config;
+        if config.design().is_none() || config.is_design() {
+            return Ok(self);
+        }
+        let mut scenario = scenario.clone();
+        explore::add_second_client(&mut scenario);
+        let search = search(&scenario, DEFAULT_SEARCH, deadline)?;
+        if self.conclusion.holds() && config.source().is_some_and(|it| it.promised().is_none()) {
+            let mut findings = Findings::default();
+            for caveat in search.caveats().iter().filter(|it| it.kind == UNTESTED_RULES) {
+                findings.gap(caveat.kind, &caveat.text);
+            }
+            self.conclusion = findings.include(&self.conclusion).conclude();
+        }
+        Ok(self)
     }
 
     fn new(conclusion: Conclusion, method: Phrase, caveats: Vec<Caveat>) -> Self {

@@ -17,7 +17,7 @@ use crate::world::{Coverage, Refusal};
 /// The kind of reason for a violation in a run that went as its scenario expects.
 pub const REPRODUCED: &str = "reproduced";
 /// The kind of reason for a run that a limit of the simulator ended.
-pub const RUN_LIMIT: &str = "run-limit";
+const RUN_LIMIT: &str = "run-limit";
 
 /// A scenario that has been run.
 pub struct Replay<'a> {
@@ -46,6 +46,15 @@ impl<'a> Replay<'a> {
         replay
     }
 
+    pub(super) fn scenario(&self) -> &Scenario {
+        self.scenario
+    }
+
+    /// True if the run has failed, and only by violating invariants.
+    pub(super) fn has_only_violations(&self) -> bool {
+        !self.causes.is_empty() && self.causes.iter().all(|it| matches!(it, Cause::Violated(_)))
+    }
+
     /// The transcript and its counts.
     pub fn report(&self) -> &Report {
         &self.report
@@ -60,10 +69,24 @@ impl<'a> Replay<'a> {
             match cause {
                 Cause::Impossible(
                     step,
-                    StepError::TooManyActions | StepError::Refused(Refusal::Bound(..)),
+                    StepError::TooManyActions
+                    | StepError::NeverSettles
+                    | StepError::Refused(Refusal::Bound(..)),
                 ) => {
                     let limit = Conclusion::inconclusive(RUN_LIMIT, text);
                     (Some(*step), limit.with_summary("A limit of the simulator ended the run."))
+                }
+                Cause::Undecided(step) => {
+                    let limit = Conclusion::inconclusive(RUN_LIMIT, text);
+                    (Some(*step), limit.with_summary("A limit left an expectation undecided."))
+                }
+                // The step may need a message that the simulator has lost.
+                Cause::Impossible(step, _) if self.coverage.cutoffs.has_limit() => {
+                    let limit = Conclusion::inconclusive(RUN_LIMIT, text);
+                    (
+                        Some(*step),
+                        limit.with_summary("A step is impossible after a limit of the simulator."),
+                    )
                 }
                 Cause::Impossible(step, _) => (
                     Some(*step),

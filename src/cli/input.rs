@@ -6,7 +6,7 @@ use crate::check::sample_run;
 use crate::course::validate_blocks;
 use crate::design_table::{self, TableError};
 pub use crate::input::protocol;
-use crate::input::run_in;
+use crate::input::{check_disks, run_in};
 use crate::protocols::written::examples;
 use crate::protocols::{self, REGISTRY, wasm};
 use crate::scenario::bounds::TEXT_BYTES_MAX;
@@ -178,6 +178,7 @@ impl Text {
             _ => match text::parse_with_lines(&content) {
                 Ok((scenario, lines)) => {
                     validate_blocks(&scenario).map_err(located)?;
+                    check_disks(&scenario, &content).map_err(located)?;
                     warn_of_rounding(&name, &content, |line| line);
                     Run { text: content, lines, ..Run::new(&name, scenario, false) }
                         .with_valid_table()

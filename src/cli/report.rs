@@ -8,7 +8,7 @@ use stdx::conclusion::{Conclusion, NOTHING_CHECKED, Outcome};
 use stdx::one_line::shown;
 
 use super::output::{self, BAD, GOOD, NOTE, WARNING, say};
-use crate::check::{REPRODUCED, RUN_LIMIT};
+use crate::check::REPRODUCED;
 use crate::model::caveat::Caveat;
 
 /// The exit status for bad input, and for output that could not be written.
@@ -21,7 +21,6 @@ pub fn status(command: &str, conclusion: &Conclusion) -> u8 {
         (Outcome::Holds, _) | (Outcome::Violated, "why") => 0,
         (Outcome::Violated, "run") if only(REPRODUCED) => 0,
         (Outcome::Violated, _) => 1,
-        (_, "run" | "check") if conclusion.reasons().iter().any(|it| it.kind == RUN_LIMIT) => 1,
         (_, "history") => BAD_INPUT,
         (_, "trace") if only(NOTHING_CHECKED) => 0,
         _ => 3,

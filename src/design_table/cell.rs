@@ -4,7 +4,9 @@ use stdx::conclusion::Outcome;
 use stdx::{Phrase, phrase};
 
 use super::declaration::{Heading, Part, SEARCH_OPTIONS, Table, TableError, switches};
-use crate::explore::{Budget, Plan, Properties, Request, kind_of_offer, searchable};
+use crate::explore::{
+    Budget, NO_DEFAULT_FAULTS, Plan, Properties, Request, kind_of_offer, searchable,
+};
 use crate::model::budget::BudgetedEvent;
 use crate::protocols::written::examples;
 use crate::scenario::line_reader::{Line, Parsed};
@@ -58,6 +60,7 @@ impl Table {
 
     fn cell(&self, design: usize, circumstance: usize, states_max: u64) -> Parsed<Cell> {
         let headings = [&self.shared, &self.designs[design], &self.circumstances[circumstance]];
+        check_independent(headings)?;
         let (options, header): (Vec<&Part>, Vec<&Part>) =
             headings.iter().flat_map(|it| &it.parts).partition(|part| is_option(part));
         let scenario = searchable(&self.scenario_with(&header, headings)?);
@@ -77,8 +80,7 @@ impl Table {
         }
         // Otherwise a column “No faults” would have the crash of the default budget.
         if scenario.budget.or(scenario.config.declared_budget()).is_none() && self.names_a_fault() {
-            let healthy = request.plan.budget.retained(|kind| !kind.is_fault());
-            set(&mut request, "budget", &healthy.to_string()).map_err(of_cell)?;
+            set(&mut request, NO_DEFAULT_FAULTS, "").map_err(of_cell)?;
         }
         for (option, value) in &self.options {
             set(&mut request, option, value).map_err(|why| of_cell(format!("--{why}").into()))?;
@@ -192,6 +194,41 @@ fn property_names(scenario: &Scenario) -> impl Iterator<Item = String> {
     let goals = scenario.config.code().into_iter().flat_map(|code| &code.program().goals);
     let invariants = scenario.sheet().invariants.iter().map(|it| it.id.to_owned());
     invariants.chain(goals.map(|goal| goal.name.replace('_', "-")))
+}
+
+/// Refuses a cell whose circumstance would replace a line of its design: its verdict would stand in the row
+/// of a design that was not searched.
+fn check_independent([_, design, circumstance]: [&Heading; 3]) -> Parsed<()> {
+    for (later, earlier) in
+        circumstance.parts.iter().flat_map(|it| design.parts.iter().map(move |own| (it, own)))
+    {
+        if replaces(later, earlier) {
+            return Err(later.error(phrase!(
+                "`{0}` would replace `{1}` of the design “{2}” in line {3}; set this in the designs or in \
+                 the circumstances, but not in both",
+                later.text,
+                earlier.text,
+                design.title.en,
+                earlier.place.line
+            )));
+        }
+    }
+    Ok(())
+}
+
+/// True if two lines give different values to the same thing. Other lines add up.
+fn replaces(later: &Part, earlier: &Part) -> bool {
+    let [new, old] = [later, earlier].map(|it| Vec::from_iter(it.text.split_whitespace()));
+    let subject_words = match later.split().0 {
+        "protocol" | "nodes" | "clients" | "seed" | "network" | "workload" | "wait" => 1,
+        "set" | "disk" | "start-clock" | "link" => 2,
+        "waiting" => {
+            let differs = |one: &[&str]| old[1..].chunks(2).any(|it| it[0] == one[0] && it != one);
+            return old[0] == new[0] && new[1..].chunks(2).any(differs);
+        }
+        _ => return false,
+    };
+    new.get(..subject_words) == old.get(..subject_words) && new != old
 }
 
 /// True for the parts that go into the request, rather than into the scenario.

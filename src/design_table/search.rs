@@ -6,6 +6,7 @@ use stdx::{Phrase, Say, phrase};
 use super::cell::Cell;
 use super::declaration::{Table, TableError};
 use crate::explore::{self, Exploration, ExplorationView, FoundRun, Progress, SearchFacts, Story};
+use crate::model::caveat::UNTESTED_RULES;
 use crate::scenario::{Language, Scenario};
 use crate::timeline::{BranchId, Timeline};
 
@@ -21,6 +22,9 @@ pub(crate) struct Verdict {
     pub(super) narrower_scope: Option<&'static str>,
     /// The shortest run to the violation, and the scenario that it continues.
     pub(super) run: Option<(FoundRun, Scenario)>,
+    /// If the search did not show what its switched-off rules are for: its conclusion with that gap, and
+    /// without it.
+    untested_rules: Option<[Conclusion; 2]>,
 }
 
 pub(crate) struct TableSearch {
@@ -53,6 +57,7 @@ impl TableSearch {
         {
             self.running = former.running.take();
         }
+        self.judge_untested_rules();
     }
 
     /// The index of the cell that is being searched; `None` if all have a verdict.
@@ -76,7 +81,33 @@ impl TableSearch {
                 *verdict = Some(Verdict::undecided(Conclusion::inconclusive("impossible", why), 0));
             }
         }
+        if self.running.is_none() {
+            self.judge_untested_rules();
+        }
         self.running.is_some()
+    }
+
+    /// A rule is expected to decide nothing in some circumstances, such as one without faults. Such a cell
+    /// passes once another cell with the same rules shows that the table tests them.
+    fn judge_untested_rules(&mut self) {
+        for index in 0..self.cells.len() {
+            let own = &self.cells[index].0.scenario;
+            let is_tested = self.cells.iter().any(|(Cell { scenario, .. }, verdict)| {
+                let tests = |it: &Verdict| {
+                    it.run.is_some() || it.untested_rules.is_none() && it.conclusion.holds()
+                };
+                scenario.protocol == own.protocol
+                    && scenario.config.definition == own.config.definition
+                    && scenario.config.rules == own.config.rules
+                    && scenario.config.rules_off_at == own.config.rules_off_at
+                    && verdict.as_ref().is_some_and(tests)
+            });
+            if let Some(Verdict { conclusion, untested_rules: Some(both), .. }) =
+                &mut self.cells[index].1
+            {
+                *conclusion = both[usize::from(is_tested)].clone();
+            }
+        }
     }
 
     /// The progress of the present cell, once its search has begun.
@@ -219,8 +250,11 @@ impl Verdict {
             .iter()
             .filter(|it| it.verdict == "violated")
             .find_map(|it| Some(it.name.strip_prefix("eventually_")?.replace('_', "-")));
+        let facts = facts.without(&[UNTESTED_RULES]);
+        let otherwise = facts.conclusion();
         Verdict {
-            narrower_scope: facts.narrower_scope().filter(|_| conclusion.holds()),
+            narrower_scope: facts.narrower_scope().filter(|_| otherwise.holds()),
+            untested_rules: (otherwise != conclusion).then(|| [conclusion.clone(), otherwise]),
             conclusion,
             states: view.distinct,
             property: goal.or(view.property),
@@ -229,7 +263,14 @@ impl Verdict {
     }
 
     fn undecided(conclusion: Conclusion, states: u64) -> Self {
-        Verdict { conclusion, states, property: None, narrower_scope: None, run: None }
+        Verdict {
+            conclusion,
+            states,
+            property: None,
+            narrower_scope: None,
+            run: None,
+            untested_rules: None,
+        }
     }
 }
 

@@ -5,7 +5,7 @@
 //! as far as the protocol claims to tolerate them (`tolerance.rs`). A design also gets walks of the swarm
 //! search (`swarm.rs`).
 
-mod design;
+pub(crate) mod design;
 mod numbers;
 mod plain;
 mod sites;

@@ -42,7 +42,7 @@ pub use request::{
     ANSWERED, CONVERGED, Goal, Hunt, Plan, Properties, Reductions, Request, SearchOptions,
     UNREPAIRED, goal_of, hunt, hunts, options,
 };
-pub(crate) use request::{LIVENESS, budgeted_event_of};
+pub(crate) use request::{LIVENESS, NO_DEFAULT_FAULTS, budgeted_event_of};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use result::dead_end_run;
 pub use result::{

@@ -1,5 +1,7 @@
 //! Opens every form of link and export, for the command line and the page.
 
+#[cfg(not(target_arch = "wasm32"))]
+mod disks;
 pub mod embed;
 mod export;
 pub mod find;
@@ -10,6 +12,8 @@ mod names;
 mod resolve;
 pub(crate) mod target;
 
+#[cfg(not(target_arch = "wasm32"))]
+pub use disks::check_disks;
 #[cfg(not(target_arch = "wasm32"))]
 pub use foreign::are_ours;
 pub use names::protocol;

@@ -4,6 +4,9 @@ use serde::Serialize;
 use stdx::Phrase;
 use stdx::conclusion::{BOUND, Findings};
 
+/// The kind of caveat for rules that are off, in runs that do not show what they are for.
+pub(crate) const UNTESTED_RULES: &str = "rules";
+
 /// One limit of a verdict.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]

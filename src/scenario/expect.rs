@@ -115,6 +115,21 @@ pub fn check(sim: &World, expectation: &Expectation) -> Result<(), Phrase> {
     }
 }
 
+/// True if an unmet expectation says nothing about the protocol, since the simulator or the checker of
+/// histories has reached a limit. A violation is real with or without one.
+pub(super) fn is_undecided(sim: &World, expectation: &Expectation) -> bool {
+    let has_limit = sim.coverage().cutoffs.has_limit();
+    match expectation {
+        Expectation::AllHold | Expectation::Invariant(_, false) => false,
+        Expectation::History(model, _) => match earned_verdict(sim, *model) {
+            Ok(Verdict::GaveUp(_)) => true,
+            Ok(Verdict::Violated(_)) => false,
+            _ => has_limit,
+        },
+        _ => has_limit,
+    }
+}
+
 /// The value of a fact about a node, as [`Expectation::Fact`] compares it.
 pub(crate) fn fact(sim: &World, node: NodeId, name: &str) -> Option<String> {
     let whole = match name {

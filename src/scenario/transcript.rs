@@ -249,6 +249,8 @@ pub fn report_with_end(scenario: &Scenario) -> (Report, Option<(usize, usize)>) 
 )]
 pub(crate) enum Cause {
     Unmet(usize),
+    /// An expectation that a limit may have kept from being met.
+    Undecided(usize),
     Impossible(usize, StepError),
     /// The id of an invariant that is violated unexpectedly.
     Violated(&'static str),
@@ -282,7 +284,10 @@ pub(crate) fn report_with_causes(scenario: &Scenario) -> (Report, Vec<Cause>, Co
                     Ok(()) => writer.lines.push(format!("{:17}{words}: yes", "")),
                     Err(found) => {
                         writer.lines.push(format!("{:17}{words}: NO, {found}", ""));
-                        causes.push(Cause::Unmet(place));
+                        causes.push(match expect::is_undecided(&writer.sim, expectation) {
+                            true => Cause::Undecided(place),
+                            false => Cause::Unmet(place),
+                        });
                         let (number, now_ms) = (writer.sim.step(), writer.sim.now_ms());
                         report.failures.push(format!(
                             "{words}: {found} (after action {number}, at {now_ms} ms)"

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::bounds::{MESSAGES_MAX, OPERATIONS_MAX, RECEIVER_MESSAGES_MAX};
 use super::{Config, World};
-use crate::model::caveat::Caveat;
+use crate::model::caveat::{Caveat, UNTESTED_RULES};
 use crate::model::cutoff::{Cutoff, Cutoffs};
 use crate::model::ids::{NodeId, RuleSet};
 use crate::protocol::Sheet;
@@ -255,10 +255,11 @@ impl Coverage {
         let unused: Vec<&str> = unused.map(|rule| sheet.rules[usize::from(rule.0)].id).collect();
         if !unused.is_empty() {
             let text = phrase!(
-                "These rules are off but never decided anything, so they may still be needed: {0}.",
+                "These rules are off but never decided anything, so they may still be needed: {0}. Allow the \
+                 events that they guard against, such as retries or crashes.",
                 unused.join(", ")
             );
-            caveats.push(Caveat::note("rules", text));
+            caveats.push(Caveat::gap(UNTESTED_RULES, text));
         }
         caveats
     }

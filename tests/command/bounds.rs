@@ -9,9 +9,9 @@ const BOUND: &str = "run 10000: at most 100000000 units of work in a run (after 
 
 #[test]
 fn run_and_check_name_the_line_at_which_a_bound_is_reached() {
-    let printed = ends(1, &["run", "-"], Some(COSTLY));
+    let printed = ends(3, &["run", "-"], Some(COSTLY));
     assert!(printed.contains(&format!("failed: {BOUND}\n --> -:3:1\n")), "{printed}");
-    let printed = ends(1, &["check", "-"], Some(&format!("```consensus\n{COSTLY}```\n")));
+    let printed = ends(3, &["check", "-"], Some(&format!("```consensus\n{COSTLY}```\n")));
     assert!(printed.contains(&format!("{BOUND}\n --> -:4:1\n")), "{printed}");
 }
 

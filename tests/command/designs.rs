@@ -69,8 +69,8 @@ fn invariants_are_checked_once_all_nodes_have_started() {
     let constant =
         "memory(coins = 1)\ndef always_all(nodes):\n    return len(nodes) == node_count()\n";
     let file = Scratch::new("all.py", constant.as_bytes());
-    assert!(ends(3, &["check", file.path()], None).contains("has no handler"));
-    // A sweep gets as far as the first crash.
+    // A check and a sweep get as far as the first crash.
+    assert!(ends(1, &["check", file.path()], None).contains("violated all"));
     let swept = result(1, "sweep", file.path(), "--seeds 1");
     assert!(swept["actions"].as_u64().unwrap() > 0);
     let link = swept["failures"][0]["link"].as_str().unwrap();
@@ -194,10 +194,10 @@ fn a_result_names_what_never_ran() {
                 def always_small(nodes):\n    return all(a.x < 2 for a in nodes)\n";
     for threads in ["1", "2"] {
         let options = format!("--without careful --budget timers=1 --threads {threads}");
-        let result = source(0, "explore", text, &options);
+        let result = source(3, "explore", text, &options);
         assert_eq!(caveat(&result, "handlers"), "These handlers never ran: on_Go, command_go.");
         assert_eq!(caveat(&result, "uncalled"), "Nothing calls these functions: spare, inner.");
-        assert!(caveat(&result, "rules").ends_with(": careful."));
+        assert!(caveat(&result, "rules").contains(": careful."));
     }
     let all = source(0, "explore", text, "");
     assert_eq!(caveat(&all, "handlers") + &caveat(&all, "rules"), "");
@@ -278,8 +278,8 @@ fn check_tests_a_guarantee_and_liveness_too() {
         ends(0, &["check", counter(1).path()], None).contains("eventually_ functions were checked")
     );
     assert!(ends(1, &["check", counter(2).path()], None).contains("violated liveness"));
-    // This design assumes a network that keeps the order.
-    ends(0, &["check", &path("alternating_bit")], None);
+    // This source code needs a network that keeps the order, and does not declare one.
+    assert!(ends(1, &["check", &path("alternating_bit")], None).contains("violated in-order"));
     ends(0, &["run", counter(1).path()], None);
     assert!(ends(1, &["run", counter(2).path()], None).contains("failed: violated liveness"));
     assert!(ends(1, &["run", &path("promise")], None).contains("not linearizable"));
@@ -341,7 +341,8 @@ fn a_property_that_returns_a_collection_or_nothing_is_told_so() {
         let found = source(1, "explore", &format!("{start}{body}\n"), "");
         assert!(why(&found).contains(words) && found["length"] == length, "{found}");
     }
-    source(0, "explore", &format!("{start}return [a for a in nodes if a.n < 99]\n"), "");
+    let filtered = format!("{start}return [a for a in nodes if a.n < 99]\n");
+    source(0, "explore", &filtered, "--budget commands=2");
 }
 
 #[test]

@@ -6,6 +6,7 @@ mod any_input;
 mod bounds;
 mod commands;
 mod conclusions;
+mod defaults;
 mod design_table;
 mod designs;
 mod documents;

@@ -27,18 +27,15 @@ fn liveness_follows_the_whole_graph_without_faults() {
 }
 
 #[test]
-fn an_example_keeps_its_pass_and_names_its_default() {
+fn an_example_has_the_verdict_of_its_edited_copy() {
     for source in [
         include_str!("../../subjects/logical-clocks/model.py"),
         include_str!("../../subjects/archive/commit-wait/model.py"),
     ] {
-        let passed = search(source, "").conclusion;
-        assert!(
-            passed.holds() && passed.to_string().contains("default bounds cut off"),
-            "{passed}"
-        );
-        let edited = search(&format!("{source}\nEDITED = 1\n"), "states 6000").conclusion;
-        assert_eq!(edited.outcome(), Outcome::Inconclusive);
+        let [shipped, edited] = [source.to_owned(), format!("{source}\nEDITED = 1\n")]
+            .map(|it| search(&it, "states 6000").conclusion);
+        assert_eq!(shipped.outcome(), Outcome::Inconclusive);
+        assert_eq!(shipped, edited);
     }
 }
 
@@ -189,13 +186,11 @@ def timeout_t():\n  my.n += 1\n  on_start()\ndef always_so(nodes): return nodes[
             .as_str()
             .contains("timers=2. Declare them in budget(…) or with --budget")
     );
-    // Source code that is no design keeps the plain default, and says so.
+    // The same goes for source code that is no design.
     let plain = source.replace("cluster(nodes=1, may_crash=[])", "");
     let plain = plain.replace("nodes[0].n < 10 ** 9", "all(a.n < $ for a in nodes)");
-    assert!(
-        statement(&plain.replace('$', "9999"), "").contains("These default bounds cut off runs")
-    );
-    verdicts(&plain, &[("9999", "holds"), ("3", "violated")]);
+    assert_eq!(search(&plain.replace('$', "9999"), "states 3000").verdict(), "undecided");
+    verdicts(&plain, &[("3", "violated")]);
 }
 
 #[test]

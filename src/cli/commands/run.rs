@@ -8,7 +8,7 @@ use files::Kind;
 use serde_json::json;
 use stdx::conclusion::Outcome;
 
-use super::check::{TIME_LIMIT, quick_test};
+use super::check::{TIME_LIMIT, quick_test, within_bounds};
 use crate::check::{REPRODUCED, Replay};
 use crate::cli::input::Run;
 use crate::cli::options::RunOptions;
@@ -24,7 +24,7 @@ Examples:
 
 Exit status:
   0  holds, or a violation was reproduced as the scenario expects
-  1  violated, or a limit of the simulator ended the run
+  1  violated
   2  bad input
   3  inconclusive";
 
@@ -64,7 +64,10 @@ pub fn execute(arguments: &RunArguments) -> Result<Ending, Diagnostic> {
             let test = quick_test(&run, &arguments.run.cluster, TIME_LIMIT);
             (test.conclusion, test.notes)
         }
-        false => (replay.conclusion(), Vec::new()),
+        false => match within_bounds(&run, &replay, TIME_LIMIT) {
+            Some((_, sentence)) => (replay.conclusion().with_summary(sentence), Vec::new()),
+            None => (replay.conclusion(), Vec::new()),
+        },
     };
     let mut undecided = Vec::new();
     if failures.is_empty() {

@@ -16,7 +16,7 @@ pub(super) fn budget(config: &Config, kind: BudgetedEvent) -> Option<u8> {
 }
 
 /// The sentence for a failing run that exceeds the declared budget even when it is reduced.
-pub(super) fn beyond_budget(run: &Scenario) -> Option<String> {
+pub(crate) fn beyond_budget(run: &Scenario) -> Option<String> {
     let declared = run.config.declared_budget()?;
     let needed = needed_budget(run, declared.of(BudgetedEvent::Cut) > 0)?;
     let [has, allows] = [needed, declared].map(|budget: Budget| {

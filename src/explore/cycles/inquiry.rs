@@ -42,9 +42,7 @@ impl Inquiry {
         }
         let goals = || worlds.goals().iter().cloned();
         let widened: Vec<BudgetedEvent> = worlds.defaults.widened().collect();
-        let lacks_offers = cutoffs.contains(Cutoff::Offers)
-            && worlds.defaults.must_widen
-            && worlds.has_default_offers();
+        let lacks_offers = cutoffs.contains(Cutoff::Offers) && worlds.has_default_offers();
         if lacks_offers || widened.iter().any(|kind| cutoffs.has_refused(*kind)) {
             let questions = [Question::Safety].into_iter().chain(goals().map(Question::Liveness));
             all.extend(questions.map(|it| Inquiry::new(worlds, it, Extent::Widened)));

@@ -124,12 +124,11 @@ impl Cycles {
         let states = match (self.space().is_design(), variant.extent) {
             _ if self.ended != Some(Progress::Exhausted) => GROWING_STATES_MAX,
             (false, Extent::Budget) => beyond(UNDECLARED_STATES_MAX),
-            (false, _) => UNDECLARED_STATES_MAX,
-            (true, Extent::Widened) if !self.space().defaults.must_widen => UNDECLARED_STATES_MAX,
+            (false, Extent::WholeGraph) => UNDECLARED_STATES_MAX,
             // A pass stands without the whole graph, so few states must do.
             (true, Extent::WholeGraph) if is_relative => share,
             (true, Extent::Budget) if !is_relative => u64::from(u32::MAX / 2),
-            (true, _) => share + BEYOND_FACTOR * distinct,
+            _ => share + BEYOND_FACTOR * distinct,
         };
         let states = (states / if is_relative { RELATIVE_COST } else { 1 }).min(self.limits.states);
         let if_growing = (self.limits.states <= usual).then(|| beyond(GROWING_STATES_MAX));

@@ -1,10 +1,11 @@
 //! The bounds of a search that nobody has declared. They give the search a start, and are then widened.
 
+use language::Value;
+
 use super::plan::{OFFERS_MAX, Plan, usual_budget};
 use crate::model::budget::{Budget, BudgetedEvent};
 use crate::model::operation::Operation;
 use crate::protocol::tolerance::FaultKind;
-use crate::protocols::written::examples;
 use crate::scenario::Scenario;
 
 /// The parts of a plan that are defaults.
@@ -12,9 +13,6 @@ use crate::scenario::Scenario;
 pub(crate) struct Defaults {
     /// The default number of each kind of event that nobody has bounded; zero for the others.
     pub budget: Budget,
-    /// True if a pass needs a complete search without the defaults. If false, the default of one crash is
-    /// not widened either, since the invariants may rely on it.
-    pub must_widen: bool,
     /// True if only the simulator's limit bounds the length of a clock's jump.
     pub has_default_jump: bool,
     /// True if no option names the operations that clients may call.
@@ -25,11 +23,8 @@ impl Defaults {
     /// The kinds of event that a later search gets in any number. No protocol tolerates any number of
     /// Byzantine nodes, so that default stays.
     pub fn widened(&self) -> impl Iterator<Item = BudgetedEvent> {
-        let is_widened = |kind: &BudgetedEvent| match kind {
-            BudgetedEvent::Crash => self.must_widen,
-            other => *other != BudgetedEvent::Liar,
-        };
-        BudgetedEvent::all().filter(|kind| self.budget.of(*kind) > 0).filter(is_widened)
+        BudgetedEvent::all()
+            .filter(|kind| self.budget.of(*kind) > 0 && *kind != BudgetedEvent::Liar)
     }
 }
 
@@ -53,15 +48,6 @@ pub(in crate::explore) fn add_further_offers(plan: &mut Plan) {
     plan.offers.extend(further);
 }
 
-/// Decides [`Defaults::must_widen`]: true for a user's design. Other source code keeps the default by which
-/// stored tasks are graded. So does an unedited example without `budget(…)`, like a built-in protocol.
-pub(super) fn must_widen(scenario: &Scenario) -> bool {
-    let config = &scenario.config;
-    let is_example =
-        || config.definition.as_ref().and_then(|it| examples::name_of(it.source())).is_some();
-    config.is_design() && (config.declared_budget().is_some() || !is_example())
-}
-
 /// The part of a protocol's usual budget that its source code does not declare.
 pub(super) fn undeclared_budget(scenario: &Scenario) -> Budget {
     let (config, usual) = (&scenario.config, usual_budget(scenario));
@@ -71,8 +57,8 @@ pub(super) fn undeclared_budget(scenario: &Scenario) -> Budget {
         None => {
             let program = config.code().map(|code| code.program());
             match program.and_then(|it| it.tolerated(FaultKind::Crash.word())) {
+                None | Some(Value::Bool(true)) => usual,
                 Some(_) => usual.with(BudgetedEvent::Crash, 0),
-                None => usual,
             }
         }
     }

@@ -18,8 +18,10 @@
 use serde::Serialize;
 use stdx::Phrase;
 
+use crate::protocol::Sheet;
 use crate::protocols::written::{self, examples};
 use crate::scenario::{Scenario, text};
+use crate::world::Config;
 
 /// The merged tables of the subjects that are written in Rust.
 const TABLE: &str = include_str!("known_counterexamples.txt");
@@ -101,7 +103,11 @@ impl<'a> Hunt<'a> {
     /// True if it is about the protocol of a scenario. An example counts in every version that a stored link
     /// may carry; of a text that was edited nothing is known.
     pub fn is_about(&self, scenario: &Scenario) -> bool {
-        let (sheet, definition) = (scenario.sheet(), &scenario.config.definition);
+        self.is_about_config(scenario.sheet(), &scenario.config)
+    }
+
+    pub(crate) fn is_about_config(&self, sheet: &Sheet, config: &Config) -> bool {
+        let definition = &config.definition;
         let has_text = || match definition {
             Some(definition) if sheet.id == written::ID => examples::name_of(definition.source())
                 .is_some_and(|name| self.named.split(' ').nth(1) == Some(name)),

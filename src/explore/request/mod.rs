@@ -138,8 +138,6 @@ impl Request {
         };
         Defaults {
             budget: self.default_budget.retained(is_default),
-            // Not computed in `usual`, which would link the table of examples into the course's module.
-            must_widen: defaults::must_widen(scenario),
             has_default_jump: self.has_default_jump,
             has_usual_offers,
         }
@@ -240,6 +238,12 @@ impl Request {
                 self.may_add_offers = true;
                 Ok(())
             }
+            NO_DEFAULT_FAULTS => {
+                let is_kept = |kind: BudgetedEvent| !kind.is_fault();
+                self.budget = self.budget.retained(is_kept);
+                self.default_budget = self.default_budget.retained(is_kept);
+                Ok(())
+            }
             "wait" => {
                 self.has_default_jump = false;
                 number(value, "milliseconds").map(|wait_ms| plan.wait_ms = wait_ms)
@@ -274,7 +278,11 @@ impl Request {
     }
 }
 
-/// The options.
+/// The option with which a table of designs removes the faults of the default budget. The other numbers
+/// remain defaults, as they would not after `budget`.
+pub(crate) const NO_DEFAULT_FAULTS: &str = "no-default-faults";
+
+/// The options for people.
 const OPTIONS: [&str; 15] = [
     "budget",
     "widen",

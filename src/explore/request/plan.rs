@@ -1,12 +1,15 @@
 //! The plan of a search of a scenario's worlds: what may happen in it, and what it looks for.
 
+use language::Value;
+
 use super::properties::Properties;
 use crate::model::action::ActionKind;
-use crate::model::budget::{Budget, BudgetedEvent};
+use crate::model::budget::{Budget, BudgetedEvent, MOST};
 use crate::model::ids::NodeId;
 use crate::model::operation::{Operation, OperationKind, PROPOSE, PUT, TRANSFER, Text};
 use crate::model::view::Shape;
 use crate::protocol::Sheet;
+use crate::protocol::tolerance::FaultKind;
 use crate::scenario::{Expectation, Scenario, expect};
 use crate::world::{Envelope, SplitWorld, Status, World};
 
@@ -281,7 +284,16 @@ pub(super) fn usual_budget(scenario: &Scenario) -> Budget {
     };
     let count = |handlers: usize| if handlers > 0 { each } else { 0 };
     let may_crash = (0..scenario.config.nodes).any(|node| scenario.config.may_crash(NodeId(node)));
-    (Budget::default().with(fault, (may_crash || fault != BudgetedEvent::Crash).into()))
+    let tolerated =
+        scenario.config.code().and_then(|it| it.program().tolerated(FaultKind::Crash.word()));
+    let faults = match tolerated {
+        _ if fault != BudgetedEvent::Crash => 1,
+        _ if !may_crash => 0,
+        Some(Value::Bool(false)) => 0,
+        Some(Value::Int(most @ 0..)) => (*most).min(MOST.into()) as u8,
+        _ => 1,
+    };
+    (Budget::default().with(fault, faults))
         .with(BudgetedEvent::Operation, count(sheet.operations.len()))
         .with(BudgetedEvent::Timer, count(sheet.timers.len()))
         .with(BudgetedEvent::Command, count(sheet.commands.len() - design.actions))

@@ -65,12 +65,12 @@ fn offers(worlds: &Worlds, evidence: &Evidence) -> Option<Caveat> {
     let is_covered = is_default && evidence.cycles.widened == Some(Verdict::Holds);
     // A default number of operations is named with the other defaults.
     let is_named = is_default
-        && evidence.lacks_widening(worlds)
+        && evidence.lacks_widening()
         && worlds.defaults.budget.of(BudgetedEvent::Operation) > 0;
     if !evidence.cutoffs().contains(Cutoff::Offers) || is_covered || is_named {
         return None;
     }
-    Some(match is_default && evidence.lacks_widening(worlds) {
+    Some(match is_default && evidence.lacks_widening() {
         true => Caveat::gap(
             DEFAULT_BUDGET,
             "The default operations ran out, and a search with more did not end. Name them with \
@@ -137,7 +137,7 @@ fn defaults(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
         );
         caveats.push(Caveat::note("widened", text));
     }
-    if evidence.lacks_widening(worlds) && !open.is_empty() {
+    if evidence.lacks_widening() && !open.is_empty() {
         let text = phrase!(
             "These default bounds cut off runs, and a search without them did not end: {0}. Declare them in \
              budget(…) or with --budget, or raise --states.",

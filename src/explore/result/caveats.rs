@@ -3,12 +3,12 @@
 use super::bounds::exceeded_default;
 use super::counterexample::FoundRun;
 use super::undecided::{open_copies, open_liveness, slow_message};
-use crate::explore::request::{Goal, LIVENESS, Plan, Properties, budgeted_event_of};
+use crate::explore::request::{Goal, LIVENESS, Plan, Properties, budgeted_event_of, hunts};
 use crate::explore::search::Finding;
 use crate::explore::states::{Evidence, Extent, STARTS_MAX, Worlds};
 use crate::model::action::{ActionKind, OUTCOMES_MAX};
 use crate::model::budget::{Budget, BudgetedEvent};
-use crate::model::caveat::Caveat;
+use crate::model::caveat::{Caveat, UNTESTED_RULES};
 use crate::model::cutoff::Cutoff;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::protocol::choice::RANDOM_OUTCOMES_MAX;
@@ -33,6 +33,7 @@ pub fn search_caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     let mut coverage = evidence.coverage;
     coverage.miss(RuleSet(evidence.outlook.missed));
     caveats.extend(coverage.caveats(origin.sheet(), origin.config(), origin.rules_off_anywhere()));
+    caveats.extend(known_violation(worlds).filter(|_| plan.goal.is_empty()));
     if let [Goal::Leaders(1) | Goal::Expect(Expectation::Leader(Some(_)))] = plan.goal[..] {
         // That no node can win is the answer to this search.
         caveats.retain(|caveat| caveat.kind != "no-election");
@@ -53,6 +54,26 @@ pub fn search_caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
         caveats.push(Caveat::note("dead-end", text.into()));
     }
     caveats
+}
+
+/// The gap if the default budget is too small for what is known to go wrong without a rule.
+fn known_violation(worlds: &Worlds) -> Option<Caveat> {
+    let (origin, plan) = (worlds.origin(), worlds.plan());
+    let (sheet, off) = (origin.sheet(), origin.rules_off_anywhere());
+    let is_default = !plan.budget.is_empty() && plan.budget == worlds.defaults.budget;
+    if !is_default || off == RuleSet::default() || !plan.properties.invariants {
+        return None;
+    }
+    hunts().ok()?.iter().filter(|hunt| hunt.is_about_config(sheet, origin.config())).find_map(|hunt| {
+        let property = sheet.invariants.iter().find(|it| Some(it.id) == hunt.property)?;
+        let text = phrase!(
+            "Without the rule {0}, a known run beyond the default budget or on another cluster violates {1}. \
+             Search for it with --counterexample {0}, or declare a budget.",
+            hunt.rule,
+            property.id
+        );
+        off.contains(sheet.rule(hunt.rule)?).then(|| Caveat::gap(UNTESTED_RULES, text))
+    })
 }
 
 /// The properties that were declared or asked for, and not looked at.

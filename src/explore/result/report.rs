@@ -109,7 +109,7 @@ pub fn search_report(
             is_complete
                 && !evidence.lacks_outcomes(origin)
                 && !evidence.lacks_copies()
-                && !evidence.lacks_widening(worlds),
+                && !evidence.lacks_widening(),
             finding,
         ),
         assumptions: assumptions(worlds),

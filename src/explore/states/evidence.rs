@@ -161,9 +161,8 @@ impl Evidence {
 
     /// True if “holds” may only be reported after a search without the default limits on events, and that
     /// search ran but did not prove it.
-    pub(in crate::explore) fn lacks_widening(&self, worlds: &super::Worlds) -> bool {
+    pub(in crate::explore) fn lacks_widening(&self) -> bool {
         self.cycles.widened.as_ref().is_some_and(|it| *it != Verdict::Holds)
-            && worlds.defaults.must_widen
     }
 
     fn add_lines(&mut self, lines: &[u32]) {

@@ -10,8 +10,8 @@ use super::{Checker, stop_after, task_of};
 use crate::check::Replay;
 use crate::cli::input::{Text, warn_of_rounding};
 use crate::course::{self, Finding};
-use crate::input::check_address;
 use crate::input::find::{self, Claim, Found, Survey, Unchecked};
+use crate::input::{check_address, check_disks};
 use crate::scenario::link::Link;
 use crate::scenario::{TextError, program, text};
 
@@ -53,6 +53,12 @@ impl Checker<'_> {
             },
             Claim::Text { text: source, .. } => match text::parse_with_lines(source) {
                 Ok((scenario, lines)) => {
+                    if let Err(TextError { line, column, message }) = check_disks(&scenario, source)
+                    {
+                        return self
+                            .tally
+                            .unreadable(&locate(Some((line, column)), message.as_str()));
+                    }
                     let place =
                         |line| locate(Some((line, 1)), "").position.map_or(first, |it| it.line);
                     warn_of_rounding(&document.name, source, place);

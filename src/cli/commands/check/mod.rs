@@ -14,6 +14,7 @@ use std::time::{Duration, Instant};
 use clap::{Args, value_parser};
 use files::Kind;
 use stdx::Phrase;
+use stdx::conclusion::BOUND;
 use tables::{Mapping, is_table_name};
 
 use self::folder::Entry;
@@ -40,7 +41,7 @@ Examples:
 
 Exit status:
   0  holds
-  1  violated, or a limit of the simulator ended a run
+  1  violated
   2  bad input
   3  inconclusive: a limit was reached, or there was nothing to check";
 
@@ -106,6 +107,15 @@ pub fn execute(arguments: &CheckArguments) -> Result<Ending, Diagnostic> {
 pub fn quick_test(run: &Run, cluster: &ClusterOptions, limit: Duration) -> QuickTest {
     let keeps_cluster = cluster.nodes.is_some() || !cluster.set.is_empty();
     QuickTest::of(&run.scenario, keeps_cluster, &stop_after(limit))
+}
+
+/// As [`QuickTest::within_bounds`], if the input is only a protocol.
+pub fn within_bounds(
+    run: &Run,
+    sample: &Replay<'_>,
+    limit: Duration,
+) -> Option<(QuickTest, String)> {
+    run.is_protocol.then(|| QuickTest::within_bounds(&run.scenario, sample, &stop_after(limit)))?
 }
 
 /// Starts a deadline. The function returns the reason to stop once `limit` has passed.
@@ -197,7 +207,10 @@ impl Checker<'_> {
         }
         let (scenario, noun) = (run.playable(), if run.is_protocol { "protocol" } else { "run" });
         let replay = Replay::of(&scenario, run.recorded.as_ref());
-        if replay.failures().next().is_some() {
+        if let Some((test, sentence)) = within_bounds(&run, &replay, self.time_limit) {
+            test.notes.iter().for_each(|note| self.tally.note(note.as_str()));
+            self.tally.whole(noun, &test.conclusion.omitting(BOUND, [sentence]));
+        } else if replay.failures().next().is_some() {
             self.failures(noun, &replay, |step, text| run.at_step(step, text));
         } else if run.is_protocol {
             let QuickTest { conclusion, notes, .. } =

@@ -1,0 +1,39 @@
+//! The `disk` lines that a shipped model cannot read. The model can only report them by violating an
+//! invariant at its start, but the mistake is in the input.
+
+use crate::protocols::written::examples;
+use crate::scenario::{Expectation, Scenario, Step, TextError};
+
+/// The invariant by which the earlier model of SQL reports a statement that it does not know.
+const KNOWN_SQL: &str = "known-sql";
+const NO_FAILURE: &str = "no-failure";
+
+/// Refuses the text of a scenario with such a line, unless it expects that violation. Links are not checked,
+/// since they replay as they were recorded.
+///
+/// # Errors
+/// The model's message, at the line.
+pub fn check_disks(scenario: &Scenario, text: &str) -> Result<(), TextError> {
+    let config = &scenario.config;
+    let example = config.source().and_then(|it| examples::name_of(it.source()));
+    let is_disk = |(_, line): &(u32, &str)| line.split_whitespace().next() == Some("disk");
+    let line = (1..).zip(text.lines()).find(is_disk).filter(|_| !config.disks.is_empty());
+    let Some((example, (line, _))) = example.zip(line) else { return Ok(()) };
+    let Ok(world) = scenario.entry().world(config.clone()) else { return Ok(()) };
+    let invariants = scenario.sheet().invariants;
+    let unread = world.violations().iter().find(|it| {
+        [KNOWN_SQL, NO_FAILURE].contains(&invariants[usize::from(it.invariant)].id)
+            && !scenario.steps.contains(&Step::Expect(Expectation::Invariant(it.invariant, true)))
+    });
+    let Some(why) = unread.map(|it| it.why.as_str().trim_end_matches('.')) else { return Ok(()) };
+    let message = match invariants.iter().any(|it| it.id == KNOWN_SQL) {
+        true => format!(
+            "the earlier model of SQL cannot read this line: {why}. Write the statements in a .sql file, and \
+             give it to the command `sql`"
+        ),
+        false => format!(
+            "{example} cannot start from this disk: {why}. Give its fields values of the usual types"
+        ),
+    };
+    Err(TextError { line, column: 1, message: message.into() })
+}
