@@ -143,7 +143,12 @@ fn a_cells_run_fails_and_has_the_same_table() {
 fn an_edit_keeps_only_the_unchanged_cells() {
     let mut edited = try_open(&PAXOS.replace("budget drops 1", "budget drops 2")).unwrap();
     edited.take_over(searched(PAXOS));
-    assert_eq!(outcomes(&edited), [Some(Holds), None, Some(Holds), None]);
+    // The third cell passes once its neighbour has tested the rule that is off.
+    assert_eq!(outcomes(&edited), [Some(Holds), None, Some(Inconclusive), None]);
+    while edited.present().is_some() {
+        edited.advance(1000);
+    }
+    assert_eq!(outcomes(&edited), [Holds, Holds, Holds, Violated].map(Some));
 }
 
 #[test]
