@@ -101,6 +101,8 @@ test("two measurements of a thousand runs are named by the setting in which they
   await press(panel, "Measure these settings");
   await shows(page, ".survey-series", "of 1000 reads");
   await openText(page, text.replace("quorum 1", "quorum 3"));
+  // The former measurement must not pass for one of the new settings.
+  await shows(page, ".survey-series", /^read quorum 1Stale/);
   await press(panel, "Measure these settings");
   await shows(page, ".survey-series", /^read quorum 3Stale right after the write: 0 of 1000/);
   await shows(page, ".survey-series", /^read quorum 1Stale right after the write: \d\d+ of 1000/);
