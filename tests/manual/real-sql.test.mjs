@@ -7,6 +7,7 @@ import { skip as lacksPostgres } from "./servers/postgres.mjs";
 import { differenceFrom, outcomesOf, recordWith } from "./sql/comparison.mjs";
 import { openMysql } from "./sql/mysql.mjs";
 import { openPostgres } from "./sql/postgres.mjs";
+import { record } from "./sql/recorder.mjs";
 import { randomSchedule, textOf } from "./sql/schedules.mjs";
 
 const SCHEDULES = Number(process.env.SQL_SCHEDULES ?? 1000);
@@ -20,7 +21,7 @@ for (const [database, open, skip, errors] of [
   ["postgresql", openPostgres, lacksPostgres, ["deadlock", "duplicate", "nowait", "serialization"]],
   ["mysql", openMysql, lacksMysql, ["deadlock", "duplicate", "nowait"]],
 ]) {
-  test(`the results of ${database} are among the model's outcomes`, { skip }, async (context) => {
+  test(`with the model's usual plans, ${database} gives one of the model's outcomes`, { skip }, async (context) => {
     const server = await open(context);
     const [differences, seen] = [[], new Set()];
     const counts = { several: 0, likeliest: 0, refuted: 0 };
@@ -47,5 +48,26 @@ for (const [database, open, skip, errors] of [
     assert.ok(differences.length <= (1 - AGREEMENT_MIN) * SCHEDULES, JSON.stringify(differences.slice(0, 3), null, 1));
     for (const event of ["wait", ...errors]) assert.ok(seen.has(event), `no schedule had a ${event}`);
     assert.ok(counts.refuted > CROSS_CHECKS / 10, "the comparison does not tell the levels apart");
+  });
+
+  test(`with its own plans, ${database} gives one of the model's outcomes`, { skip }, async (context) => {
+    const server = await open(context, { isFree: true });
+    const [differences, counts] = [[], { outcomes: 0, unusual: 0 }];
+    for (let seed = FIRST_SEED; seed < FIRST_SEED + SCHEDULES; seed++) {
+      const schedule = randomSchedule(seed, database, { isSkewed: seed % 2 === 1, hasRivalIndexes: true });
+      const [outcomes, real] = [outcomesOf(database, schedule, []), await record(server, schedule)];
+      const difference = differenceFrom(outcomes, real);
+      if (difference) differences.push({ seed, level: schedule.level, text: textOf(schedule), ...difference });
+      const usual = outcomes.filter(({ condition }) => condition === null);
+      counts.outcomes += outcomes.length;
+      counts.unusual += !difference && Boolean(differenceFrom(usual, real));
+    }
+    context.diagnostic(
+      `${database}: ${SCHEDULES - differences.length} of ${SCHEDULES} agree, ${counts.unusual} only with an unusual ` +
+        `choice; ${(counts.outcomes / SCHEDULES).toFixed(2)} outcomes on average; ` +
+        `seeds ${differences.map(({ seed }) => seed).join(" ")}`,
+    );
+    assert.ok(differences.length <= (1 - AGREEMENT_MIN) * SCHEDULES, JSON.stringify(differences.slice(0, 3), null, 1));
+    assert.ok(counts.unusual > 0, "no schedule needed a choice of the server");
   });
 }

@@ -7,10 +7,10 @@ import { record } from "./recorder.mjs";
 import { textOf } from "./schedules.mjs";
 
 /** The model's outcomes, from the likeliest. The first also has the `scans`. */
-export function outcomesOf(database, schedule) {
+export function outcomesOf(database, schedule, flags = ["--locks"]) {
   const level = `${database}/${schedule.level.replace(" ", "-")}`;
   const options = { input: textOf(schedule), encoding: "utf8", maxBuffer: 1 << 28 };
-  const first = JSON.parse(execFileSync(BINARY, ["sql", "-", "--level", level, "--json", "--locks"], options));
+  const first = JSON.parse(execFileSync(BINARY, ["sql", "-", "--level", level, "--json", ...flags], options));
   return [first, ...first.otherOutcomes];
 }
 

@@ -34,8 +34,9 @@ export function hinted(sql, { index }) {
   return sql.replace(" ", ` /*+ ${index ? `INDEX(${table} \`${index}\`)` : `NO_INDEX(${table})`} */ `);
 }
 
-export async function openMysql(context) {
-  const { connect } = await startMysql(context, ["--innodb-stats-auto-recalc=OFF"]);
+/** A free server keeps its own statistics, and purges when it likes. */
+export async function openMysql(context, { isFree = false } = {}) {
+  const { connect } = await startMysql(context, isFree ? [] : ["--innodb-stats-auto-recalc=OFF"]);
   const [observer, oldReader, ...sessions] = await Promise.all(Array.from({ length: 6 }, () => connect()));
   const query = async (client, sql) => (await client.query({ sql, rowsAsArray: true }))[0];
   const threads = [];
@@ -45,9 +46,11 @@ export async function openMysql(context) {
     new Map(locks.filter(([, , type]) => type === "TABLE").map(([id, thread]) => [id, threads.indexOf(thread)]));
   return {
     rows: async (sql) => numbers(await query(observer, sql)),
-    async reset({ level, setup, tables }) {
+    async reset({ level, setup, tables, isSkewed }) {
       for (const session of sessions) await session.query(`SET SESSION TRANSACTION ISOLATION LEVEL ${level}`);
       for (const sql of ["DROP TABLE IF EXISTS t, s", ...setup]) await observer.query(sql);
+      if (isSkewed) await observer.query(`ANALYZE TABLE ${tables}`);
+      if (isFree) return;
       // Even with FORCE INDEX, MySQL would scan the whole index of a table that it knows to be tiny.
       await observer.query("UPDATE mysql.innodb_table_stats SET n_rows = 10000, clustered_index_size = 100");
       await observer.query("UPDATE mysql.innodb_index_stats SET stat_value = 10000 WHERE stat_name LIKE 'n_diff%'");
@@ -69,6 +72,7 @@ export async function openMysql(context) {
       return (await query(observer, WAITS)).map((pair) => pair.map((id) => owners.get(id)));
     },
     async locks() {
+      if (isFree) return undefined;
       const all = await query(observer, LOCKS);
       const owners = ownersIn(all);
       const described = ([id, , , table, index, flags, status, record]) => {

@@ -8,22 +8,25 @@ const ERRORS = {
   "55P03": "nowait",
   "25P02": "aborted",
 };
-/** The model uses an index wherever the condition has one. */
-const PLANS = { enable_seqscan: "off", enable_bitmapscan: "off", enable_indexonlyscan: "off", jit: "off" };
+/** The model's usual plan has an index wherever the condition has one. */
+const PLANS = { enable_seqscan: "off", enable_bitmapscan: "off", enable_indexonlyscan: "off" };
 /** The driver gives 64-bit integers as strings. */
 const numbers = (rows) => rows.map((row) => row.map((value) => value && Number(value)));
 
-export async function openPostgres(context) {
-  const { client: observer, connect } = await startPostgres(context, { ...PLANS, deadlock_timeout: "2ms" });
+/** A free server chooses its own plans. */
+export async function openPostgres(context, { isFree = false } = {}) {
+  const settings = { ...(isFree ? {} : PLANS), jit: "off", deadlock_timeout: "2ms" };
+  const { client: observer, connect } = await startPostgres(context, settings);
   const sessions = [await connect(), await connect(), await connect(), await connect()];
   const ids = sessions.map((session) => session.processID);
   const rows = async (text) => numbers((await observer.query({ text, rowMode: "array" })).rows);
   return {
     rows,
-    async reset({ level, setup }) {
+    async reset({ level, setup, tables, isSkewed }) {
       for (const session of sessions) await session.query(`SET default_transaction_isolation = '${level}'`);
       await observer.query("DROP TABLE IF EXISTS t, s");
       for (const sql of setup) await observer.query(sql);
+      if (isSkewed) await observer.query(`ANALYZE ${tables}`);
     },
     async send(connection, text) {
       try {

@@ -14,7 +14,8 @@ function randomBelow(seed) {
 }
 
 class Generator {
-  constructor(seed, isMysql) {
+  constructor(seed, isMysql, { isSkewed = false, hasRivalIndexes = false }) {
+    Object.assign(this, { isSkewed, hasRivalIndexes });
     this.below = randomBelow(seed);
     this.isMysql = isMysql;
     this.tables = this.oneIn(5) ? ["t", "s"] : ["t"];
@@ -33,6 +34,10 @@ class Generator {
     const generated = this.isMysql ? "INT AUTO_INCREMENT" : "SERIAL";
     const rows = [10, 20, 30, 40].slice(0, 2 + this.below(3));
     const values = rows.map((id) => `(${id}, ${this.key()}, ${this.below(3)}, ${50 - id}, ${this.below(3)})`);
+    // Most of the further rows have the same `a`, so that its index is of little use for that value.
+    const common = this.isSkewed && this.pick(10, 20, 30);
+    for (let id = this.isSkewed ? 110 + this.below(30) : 0; id > 100; id--)
+      values.push(`(${id}, ${this.oneIn(6) ? this.key() : common}, ${this.below(3)}, ${id}, ${this.below(3)})`);
     return [
       `CREATE TABLE ${table} (id ${this.generatesIds ? generated : "INT"} PRIMARY KEY, a INT, b INT, u INT, v INT)`,
       `CREATE INDEX ${table}_a ON ${table} (${this.hasPair ? "a, b" : "a"})`,
@@ -55,6 +60,10 @@ class Generator {
     );
     const onValue = `v ${this.pick("=", ">", "<>")} ${this.below(3)}`;
     if (this.oneIn(10)) return [onValue, "id"];
+    if (this.hasRivalIndexes && this.oneIn(4)) {
+      const other = this.pick(...["id", "a", "u"].filter((it) => it !== column));
+      return [`${onColumn} AND ${other} ${this.pick("=", "=", ">=", "<")} ${this.key()}`, column];
+    }
     return [this.oneIn(5) ? `${onColumn} AND ${onValue}` : onColumn, column];
   }
 
@@ -117,8 +126,8 @@ class Generator {
 }
 
 /** A level, the statements of the setup, and the interleaved `statements`, each with `connection` and `sql`. */
-export function randomSchedule(seed, database) {
-  const generator = new Generator(seed, database === "mysql");
+export function randomSchedule(seed, database, options = {}) {
+  const generator = new Generator(seed, database === "mysql", options);
   const setup = generator.tables.flatMap((table) => generator.setup(table));
   const scripts = Array.from({ length: generator.pick(2, 2, 2, 3, 3, 4) }, () => generator.connection());
   const statements = [];
@@ -127,7 +136,7 @@ export function randomSchedule(seed, database) {
     const connection = generator.pick(...scripts.flatMap((script, index) => script.map(() => index)));
     statements.push({ connection, sql: scripts[connection].shift() });
   }
-  return { level: LEVELS[seed % LEVELS.length], tables: generator.tables, setup, statements };
+  return { level: LEVELS[seed % LEVELS.length], tables: generator.tables, setup, statements, ...options };
 }
 
 /** The schedule as a user would paste it. */
