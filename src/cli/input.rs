@@ -10,7 +10,7 @@ use crate::input::{check_disks, run_in};
 use crate::protocols::written::examples;
 use crate::protocols::{self, REGISTRY, wasm};
 use crate::scenario::bounds::TEXT_BYTES_MAX;
-use crate::scenario::link::{Link, Recorded};
+use crate::scenario::link::{self, Link, Recorded};
 use crate::scenario::{Scenario, TextError, presets, program, sites, text};
 use crate::timeline::{OpenError, Timeline};
 use files::{Diagnostic, Input, Kind, classify};
@@ -172,7 +172,15 @@ impl Text {
             }
             Kind::Sql => Ok(Run::new(&name, program::read_sql(&content).map_err(located)?, false)),
             Kind::Link | Kind::Export | Kind::Replay => {
-                let Link { scenario, recorded } = run_in(kind, &content).map_err(refused)?;
+                // The user needs the text to answer a question about it.
+                let with_sql = |why: Phrase| match link::script_of(&content) {
+                    Some(sql) => {
+                        format!("{why}\n\nThe link has this SQL:\n\n{}", sql.trim_end()).into()
+                    }
+                    None => why,
+                };
+                let Link { scenario, recorded } =
+                    run_in(kind, &content).map_err(|it| refused(with_sql(it)))?;
                 Ok(Run { recorded, ..Run::new(&name, scenario, false) })
             }
             _ => match text::parse_with_lines(&content) {

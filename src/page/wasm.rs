@@ -122,6 +122,7 @@ pub fn part_missing(part: u32) {
         message: "this part of the core has not been fetched".into(),
         line: None,
         column: None,
+        sql: None,
     };
     wasm_bindgen::throw_val(plain(&error).unwrap_or(JsValue::UNDEFINED));
 }

@@ -134,6 +134,11 @@ pub fn decode(text: &str) -> Result<Link, LinkError> {
     Ok(link)
 }
 
+/// The SQL that a link holds. The reader may have a question about it, so that [`decode`] fails.
+pub(crate) fn script_of(text: &str) -> Option<String> {
+    content::script(&unsealed(text).ok()?).map(str::to_owned)
+}
+
 /// The inverse of [`sealed`].
 pub(super) fn unsealed(text: &str) -> Result<Vec<u8>, LinkError> {
     let too_long = |chars| LinkError::TooLong { chars, most: LINK_CHARS_MAX };

@@ -150,3 +150,11 @@ test("an embed switches the level in Chinese", async () => {
   await button(page, "PostgreSQL 可串行化：T2 提交失败", true).waitFor();
   calm();
 });
+
+test("a link whose text is unclear opens with that text and the question", async () => {
+  const link = readFileSync("tests/command/sql/unclear-heading.link", "utf8").trim();
+  const { page, calm } = await open(browser, server.address, `?lang=en${link}`, STILL);
+  await page.locator("#refusal").getByText("it is unclear whether this line switches").waitFor();
+  assert.match(await typed(page), /-- Meanwhile/);
+  calm();
+});

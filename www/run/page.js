@@ -53,6 +53,8 @@ export class Page extends Emitter {
   playback = /** @type {any} */ (null);
   /** Adds a node module that the core misses, or throws. @type {((missing: import("../core/types.js").CoreError) => Promise<void>) | undefined} */
   requestModule;
+  /** Opens SQL in the editor, on a page that has one. @type {((text: string) => Promise<unknown>) | undefined} */
+  openSql;
 
   #isFrameRequested = false;
   #hasChanged = false;

@@ -140,7 +140,15 @@ export class Run extends Simulation {
   async openLink(link, options) {
     const { page } = this;
     const make = () => page.engine.Playground.beginLink(link);
-    if (!(await this.#open(make, { ...options, link, plays: false }, () => this.openLink(link, options)))) return false;
+    try {
+      if (!(await this.#open(make, { ...options, link, plays: false }, () => this.openLink(link, options))))
+        return false;
+    } catch (error) {
+      // The editor shows the reader's question about the text.
+      if (!isCoreError(error) || !error.sql || !page.openSql) throw error;
+      await page.openSql(error.sql);
+      return false;
+    }
     const divergence = this.playground.divergence();
     if (divergence) page.toast(divergence, "bad");
     if (this.frame.cursor.index === 0 && !this.isCut) page.playback.autoplay();

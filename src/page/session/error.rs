@@ -23,11 +23,15 @@ pub struct SessionError {
     pub line: Option<u32>,
     /// The column of a text, from one.
     pub column: Option<u32>,
+    /// The SQL of a link that does not open, for the editor.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub sql: Option<String>,
 }
 
 impl SessionError {
     pub(super) fn new(kind: &'static str, code: &str, message: Phrase) -> Self {
-        SessionError { kind, code: code.to_owned(), message, line: None, column: None }
+        SessionError { kind, code: code.to_owned(), message, line: None, column: None, sql: None }
     }
 
     /// Something wrong with a text, told in one sentence.

@@ -60,9 +60,10 @@ impl Session {
 
     /// As [`Session::begin_text`], for a link.
     pub(crate) fn begin_link(source: &str) -> Result<Self, SessionError> {
-        let Link { scenario, recorded } = link::decode(source)?;
+        let with_sql = |error| SessionError { sql: link::script_of(source), ..error };
+        let Link { scenario, recorded } = link::decode(source).map_err(|it| with_sql(it.into()))?;
         let opening = Opening { kind: "link", recorded, ..Opening::default() };
-        let mut session = Self::begin(scenario, opening)?;
+        let mut session = Self::begin(scenario, opening).map_err(with_sql)?;
         if let Some(recorded) = &session.opening.recorded {
             session.timeline.take_notes_for(recorded);
         }

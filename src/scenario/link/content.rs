@@ -307,14 +307,26 @@ pub(super) fn read(bytes: &[u8]) -> Read<Link> {
     }
 }
 
+/// The SQL of a link, without reading it or anything after it.
+pub(super) fn script(bytes: &[u8]) -> Option<&str> {
+    let reader = &mut Reader::new(bytes);
+    let protocol = reader.place("the protocol", REGISTRY).ok()?;
+    let is_sql = REGISTRY[usize::from(protocol)].id() == crate::protocols::sql::ID;
+    is_sql.then(|| read_source(reader).ok()).flatten().map(|(_, text)| text)
+}
+
+fn read_source<'a>(reader: &mut Reader<'a>) -> Read<(u32, &'a str)> {
+    let version = reader.number32("the version of the protocol's language", u32::MAX)?;
+    Ok((version, reader.lines("the protocol's source code", TEXT_BYTES_MAX)?))
+}
+
 /// The text that defines the protocol, where one does.
 fn read_definition(reader: &mut Reader<'_>, protocol: u8) -> Read<Option<Definition>> {
     let entry = &REGISTRY[usize::from(protocol)];
     if entry.define(Source::Usual).is_none() {
         return Ok(None);
     }
-    let version = reader.number32("the version of the protocol's language", u32::MAX)?;
-    let text = reader.lines("the protocol's source code", TEXT_BYTES_MAX)?;
+    let (version, text) = read_source(reader)?;
     let read = entry.define(Source::Text(text, version)).transpose();
     read.map_err(|fault| match entry.id() {
         crate::protocols::wasm::ID => fault.message,

@@ -15,6 +15,9 @@ export async function openFile(app, file) {
   }
 }
 
+/** @param {App} app @param {string} text */
+export const openSql = (app, text) => openFile(app, new File([text], "link.sql"));
+
 /** Shows the browser's file picker. @param {App} app */
 export function chooseFile(app) {
   const input = h("input", { type: "file" });

@@ -45,6 +45,8 @@ export async function prepare(app) {
   createDesignsButton(app);
 }
 
+export { openSql } from "./open-file.js";
+
 /** @param {import("../../run/app.js").App} app @param {import("../../core/types.js").CoreError} missing */
 export async function requestModule(app, missing) {
   await (await modules()).requestModule(app, missing);
