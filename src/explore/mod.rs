@@ -26,7 +26,6 @@ mod request;
 mod result;
 mod search;
 pub mod spec;
-pub(crate) mod sql_orders;
 mod states;
 
 pub use crate::model::budget::{Budget, BudgetedEvent};

@@ -179,6 +179,8 @@ pub struct Name {
 pub enum Source<'a> {
     /// A text, and the version of the language in which it is written.
     Text(&'a str, u32),
+    /// A text that a user has just written, and that is in the latest version of its language.
+    New(&'a str),
     /// A text that ships with the playground.
     Named(&'a str),
     /// The text of a scenario that brings none.

@@ -12,7 +12,8 @@ const KEYWORD: &str = "program";
 
 /// A protocol's text, tidied, and where it was found.
 pub(super) struct Program {
-    version: u32,
+    /// `None` for source code alone, which is in the latest version.
+    version: Option<u32>,
     source: String,
     /// The number of the line with the keyword; zero where there is none.
     keyword: u32,
@@ -30,7 +31,7 @@ pub(super) fn split(text: &str) -> (&str, Option<Program>) {
             && words.next().is_none()
         {
             let source = &text[start + line.len()..];
-            let program = Program::tidied(source, version, number);
+            let program = Program::tidied(source, Some(version), number);
             return (&text[..start], Some(program));
         }
         start += line.len();
@@ -41,7 +42,7 @@ pub(super) fn split(text: &str) -> (&str, Option<Program>) {
 impl Program {
     /// Takes away what a text gets on its way: the ends of Windows' lines, empty lines around it, and the
     /// blanks before a whole block that was moved to the right.
-    fn tidied(text: &str, version: u32, keyword: u32) -> Self {
+    fn tidied(text: &str, version: Option<u32>, keyword: u32) -> Self {
         let lines: Vec<&str> =
             text.split('\n').map(|line| line.strip_suffix('\r').unwrap_or(line)).collect();
         let is_said = |line: &&str| !line.trim().is_empty();
@@ -61,7 +62,7 @@ impl Program {
     #[cfg(not(target_arch = "wasm32"))]
     fn within(text: &str) -> Self {
         let text = text_file::plain(text);
-        split(&text).1.unwrap_or_else(|| Program::tidied(&text, 1, 0))
+        split(&text).1.unwrap_or_else(|| Program::tidied(&text, None, 0))
     }
 
     pub(super) fn at_keyword(&self, message: String) -> TextError {
@@ -75,7 +76,9 @@ impl Program {
     }
 
     fn read(self, entry: &Entry) -> Parsed<Option<Definition>> {
-        let read = entry.define(Source::Text(&self.source, self.version));
+        let read = entry.define(
+            self.version.map_or(Source::New(&self.source), |it| Source::Text(&self.source, it)),
+        );
         read.transpose().map_err(|fault| self.placed(fault))
     }
 }
@@ -141,7 +144,7 @@ pub(crate) fn read_sql(text: &str) -> Result<Scenario, TextError> {
 
 fn read_for(protocol: &str, text: &str) -> Result<Scenario, TextError> {
     let text = text_file::plain(text);
-    let program = Program::tidied(&text, 1, 0);
+    let program = Program::tidied(&text, None, 0);
     let Some((protocol, entry)) = protocols::find(std::hint::black_box(protocol)) else {
         return Err(program.at_keyword("this playground reads no protocols".to_owned()));
     };

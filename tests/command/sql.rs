@@ -63,8 +63,8 @@ fn the_link_of_each_outcome_replays_that_outcome() {
         [(&report, "(4, 24, 'ink')"), (&report["otherOutcomes"][0], "(5, 27, 'pen')")]
     {
         let scenario = ends(0, &["show", outcome["link"].as_str().unwrap()], None);
-        let claim = format!("\nexpect n1 value invoices {first_rows}, {row}\nprogram\n");
-        ends(0, &["run", "-"], Some(&scenario.replace("\nprogram\n", &claim)));
+        let claim = format!("\nexpect n1 value invoices {first_rows}, {row}\nprogram 2\n");
+        ends(0, &["run", "-"], Some(&scenario.replace("\nprogram 2\n", &claim)));
     }
     assert!(ends(0, &["show", INVOICES], None).contains("action n1 step-T2"));
 }
@@ -124,4 +124,62 @@ fn unknown_sql_is_bad_input_with_its_position() {
     assert!(
         complains(&["sql", INVOICES, "--level", "oracle"], b"").contains("mysql/repeatable-read")
     );
+}
+
+#[test]
+fn a_violation_names_its_choice_and_its_link_replays_it() {
+    let upsert = |[a, b]: [u8; 2]| {
+        format!(
+            "INSERT INTO t VALUES ({a}, 0), ({b}, 0) ON CONFLICT (id) DO UPDATE SET value = t.value + 1;"
+        )
+    };
+    let text = format!("{TABLE}T1: {}\nT2: {}", upsert([1, 2]), upsert([2, 1]));
+    let report = every_order(1, "postgresql/read-committed", &text);
+    let example = &report["orders"]["deadlock"]["example"];
+    assert_eq!(example["condition"], "another statement overtakes the one in line 2");
+    assert_eq!(
+        (&report["orders"]["isCounted"], &report["version"]),
+        (&json!(false), &json!("PostgreSQL 15"))
+    );
+    assert_eq!(
+        report["connections"][1],
+        json!({ "name": "T2", "statements": 1, "impliesBegin": false })
+    );
+    let scenario = ends(0, &["show", example["link"].as_str().unwrap()], None);
+    let claim = scenario.replace("\nprogram 2\n", "\nexpect n1 result deadlock\nprogram 2\n");
+    assert_ne!(claim, scenario);
+    ends(0, &["run", "-"], Some(&claim));
+}
+
+/// Release 0.4.0 made both links, and printed this fingerprint.
+#[test]
+fn a_stored_link_replays_its_run_or_shows_its_text_with_the_question() {
+    let link = include_str!("sql/without-begin.link").trim();
+    assert!(ends(0, &["run", link], None).contains("fingerprint 319dc0abe7c5504e"));
+    let scenario = ends(0, &["show", link], None);
+    every_order(1, "mysql/repeatable-read", scenario.split_once("\nprogram\n").unwrap().1);
+    let error = complains(&["show", include_str!("sql/unclear-heading.link").trim()], b"");
+    assert!(error.contains("it is unclear") && error.contains("-- Meanwhile"), "{error}");
+}
+
+#[test]
+fn the_remedies_in_the_answers_hold_in_every_order() {
+    for name in [
+        "conditional-update",
+        "for-update",
+        "insert-first",
+        "locking-read-first",
+        "optimistic",
+        "retry-in-new-transaction",
+        "same-order",
+        "skip-locked",
+        "ssi",
+        "three-inserts-in-turn",
+        "unique-and-upsert",
+        "update-with-index",
+    ] {
+        let scenario = fs::read_to_string(format!("scenarios/sql/{name}.txt")).unwrap();
+        let level = scenario.lines().find_map(|it| it.strip_prefix("set level ")).unwrap();
+        every_order(0, level, scenario.split_once("\nprogram\n").unwrap().1);
+    }
 }

@@ -443,7 +443,7 @@ fn every_sentence_with_a_template_is_said_in_chinese() {
         ["src/sentence/", "src/situation/", "src/protocol/wording.rs", "src/protocols/wording.rs"];
     let of_readers = ["crates/consistency/src/formats/", "crates/tables/"];
     let of_modules = ["crates/sandbox/", "src/protocol/node_module.rs"];
-    let of_sql = ["crates/sql/", "src/explore/sql_orders.rs", "src/page/session/sql/"];
+    let of_sql = ["crates/sql/", "src/page/session/sql/"];
     let (mut missing, mut count) = (Vec::new(), 0);
     let is_core = |source: &&Source| {
         source.is_below(&[

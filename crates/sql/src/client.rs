@@ -23,6 +23,11 @@ impl Variable {
         }
     }
 
+    /// The query whose first row gives the value.
+    pub fn first_row_of(&self) -> Option<usize> {
+        if let Variable::Column { statement, .. } = *self { Some(statement) } else { None }
+    }
+
     /// `None` if the statement has failed, was skipped, or returned no row.
     pub fn value(&self, replies: &[Option<Reply>]) -> Option<Value> {
         let cell = |statement: usize, column: usize| match replies[statement].as_ref()? {

@@ -19,28 +19,29 @@ enum Weights {
     Capitals,
     /// MySQL's `_0900_ai_ci` and `_unicode_ci`: punctuation, then digits, then unaccented letters.
     Unicode,
+    /// The default of MySQL's `latin1`.
+    Swedish,
 }
 
 /// ASCII's blanks and punctuation, in the order of the Unicode Collation Algorithm.
 const PUNCTUATION: &str = "\t\n\r _-,;:!?.'\"()[]{}@*/\\&#%`^+<=>|~$";
 
-/// The accented capitals of Latin-1, by base letter.
-const ACCENTS: [(char, &str); 8] = [
-    ('A', "ÀÁÂÃÄÅ"),
-    ('C', "Ç"),
-    ('E', "ÈÉÊË"),
-    ('I', "ÌÍÎÏ"),
-    ('N', "Ñ"),
-    ('O', "ÒÓÔÕÖ"),
-    ('U', "ÙÚÛÜ"),
-    ('Y', "Ý"),
-];
+/// The capitals that all of MySQL's modelled Unicode collations take as equal, as `WEIGHT_STRING` shows.
+/// The first of each group stands for it.
+const ACCENTS: &str = "AÀÁÂÃÄÅĀĂĄǍẠẢẤẦẨẪẬẮẰẲẴẶ CÇĆĈĊČ DĎ EÈÉÊËĒĔĖĘĚẸẺẼẾỀỂỄỆ GĜĞĠĢ HĤ IÌÍÎÏĨĪĬĮİǏỈỊ JĴ KĶ \
+    LĹĻĽ NÑŃŅŇ OÒÓÔÕÖŌŎŐƠǑỌỎỐỒỔỖỘỚỜỞỠỢ RŔŖŘ SŚŜŞŠȘ TŢŤȚ UÙÚÛÜŨŪŬŮŰŲƯǓǕǗǙǛỤỦỨỪỬỮỰ WŴ YÝŶŸỲỴỶỸ ZŹŻŽ \
+    ΑΆ ΕΈ ΗΉ ΙΊΪ ΟΌ ΥΎΫ ΩΏ ЕЀЁ ИЍ";
+
+/// The same for `latin1_swedish_ci`, in which three letters follow Z.
+const SWEDISH: &str = "AÀÁÂÃ CÇ DÐ EÈÉÊË IÌÍÎÏ NÑ OÒÓÔÕ UÙÚÛ YÜÝ [Å \\ÄÆ ]Ö";
 
 impl Collation {
     pub const BINARY: Collation = Collation { weights: Weights::CodePoints, is_padded: false };
     pub(crate) const PADDED_BINARY: Collation = Collation { is_padded: true, ..Collation::BINARY };
     const MYSQL: Collation = Collation { weights: Weights::Unicode, is_padded: false };
     const GENERAL: Collation = Collation { weights: Weights::Capitals, is_padded: true };
+
+    const LATIN1: Collation = Collation { weights: Weights::Swedish, is_padded: true };
 
     pub(crate) fn default_of(database: Database) -> Collation {
         if database.is_mysql() { Collation::MYSQL } else { Collation::BINARY }
@@ -50,7 +51,8 @@ impl Collation {
     pub(crate) fn of_character_set(name: &str) -> Option<Collation> {
         match name.to_ascii_lowercase().as_str() {
             "utf8mb4" => Some(Collation::MYSQL),
-            "utf8" | "utf8mb3" | "latin1" | "ascii" => Some(Collation::GENERAL),
+            "utf8" | "utf8mb3" | "ascii" => Some(Collation::GENERAL),
+            "latin1" => Some(Collation::LATIN1),
             _ => None,
         }
     }
@@ -66,7 +68,9 @@ impl Collation {
             "0900_ai_ci" => Some(Collation::MYSQL),
             "0900_bin" => Some(Collation::BINARY),
             "bin" => Some(Collation::PADDED_BINARY),
-            "general_ci" | "swedish_ci" => Some(Collation::GENERAL),
+            "general_ci" if character_set == "latin1" => None,
+            "general_ci" => Some(Collation::GENERAL),
+            "swedish_ci" if character_set == "latin1" => Some(Collation::LATIN1),
             "unicode_ci" | "unicode_520_ci" => Some(Collation { is_padded: true, ..Self::MYSQL }),
             _ => None,
         }
@@ -94,10 +98,30 @@ impl Collation {
         if let (Weights::Unicode, Some(rank)) = (self.weights, PUNCTUATION.find(character)) {
             return char::from(rank as u8);
         }
-        let capital = character.to_uppercase().next().unwrap_or(character);
-        if capital.is_ascii() {
-            return capital;
-        }
-        ACCENTS.iter().find(|(_, all)| all.contains(capital)).map_or(capital, |(base, _)| *base)
+        self.base_letter(character).unwrap_or(capital(character))
     }
+
+    fn base_letter(self, character: char) -> Option<char> {
+        let groups = if self.weights == Weights::Swedish { SWEDISH } else { ACCENTS };
+        let capital = Some(capital(character)).filter(|it| !it.is_ascii())?;
+        groups.split(' ').find(|group| group.contains(capital))?.chars().next()
+    }
+
+    /// False if the real collation may take the character as equal to others that the model tells apart.
+    pub fn knows(self, character: char) -> bool {
+        let is_plain = matches!(
+            capital(character),
+            'Α'..='Ω' | 'А'..='Я' | '一'..='\u{9FFF}' | '가'..='힣' | '！'..='～' | '、' | '《'..='】' | '“' | '”'
+        );
+        self.weights == Weights::CodePoints
+            || character.is_ascii()
+            || self.base_letter(character).is_some()
+            || is_plain && self.weights != Weights::Swedish
+    }
+}
+
+/// A letter such as ß, whose capital is several letters, stays as it is.
+fn capital(character: char) -> char {
+    let mut all = character.to_uppercase();
+    all.next().filter(|_| all.next().is_none()).unwrap_or(character)
 }

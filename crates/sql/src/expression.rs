@@ -3,9 +3,11 @@
 use std::cmp::Ordering;
 
 use jiff::SignedDuration;
+use jiff::civil::DateTime;
 use rust_decimal::Decimal;
 use stdx::phrase;
 
+use crate::clock;
 use crate::collation::Collation;
 use crate::level::Database;
 use crate::limits::TEXT_MAX;
@@ -22,6 +24,10 @@ pub(crate) enum Expression {
     Proposed(usize),
     /// A value that the client keeps, by its slot.
     Variable(usize),
+    /// The current time, with so many fractional digits of a second.
+    Now {
+        digits: u8,
+    },
     Apply(Operator, Vec<Expression>),
 }
 
@@ -81,11 +87,19 @@ pub(crate) struct Scope<'a> {
     pub proposed: &'a [Value],
     /// MySQL's division by zero is an error in a write, and NULL in a query.
     pub is_write: bool,
+    pub now: DateTime,
 }
 
 impl<'a> Scope<'a> {
     pub fn new(database: Database) -> Self {
-        Scope { database, variables: &[], row: &[], proposed: &[], is_write: false }
+        Scope {
+            database,
+            variables: &[],
+            row: &[],
+            proposed: &[],
+            is_write: false,
+            now: clock::START,
+        }
     }
 
     pub fn at(self, row: &'a [Value]) -> Self {
@@ -145,6 +159,16 @@ impl Expression {
             || matches!(self, Expression::Apply(_, operands) if operands.iter().any(|it| it.any(test)))
     }
 
+    /// This expression and all its parts.
+    pub(crate) fn parts(&self) -> Vec<&Expression> {
+        let operands = if let Expression::Apply(_, all) = self { &all[..] } else { &[] };
+        std::iter::once(self).chain(operands.iter().flat_map(Self::parts)).collect()
+    }
+
+    pub(crate) fn uses(&self, column: usize) -> bool {
+        self.any(&|part| *part == Expression::Column(column))
+    }
+
     pub fn is_constant(&self) -> bool {
         !self.any(&|part| matches!(part, Expression::Column(_) | Expression::Proposed(_)))
     }
@@ -171,6 +195,7 @@ impl Expression {
             Expression::Column(column) => Ok(scope.row[*column].clone()),
             Expression::Proposed(column) => Ok(scope.proposed[*column].clone()),
             Expression::Variable(slot) => Ok(scope.variables[*slot].clone().unwrap_or(Value::Null)),
+            Expression::Now { digits } => Ok(Value::Time(Time::truncated(scope.now, *digits))),
             Expression::Apply(Operator::And, operands) => connect(operands, false, scope),
             Expression::Apply(Operator::Or, operands) => connect(operands, true, scope),
             Expression::Apply(Operator::Case, operands) => case(operands, scope),

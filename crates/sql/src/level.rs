@@ -21,6 +21,14 @@ impl Database {
         }
     }
 
+    /// The release against which the model is tested.
+    pub fn version(self) -> &'static str {
+        match self {
+            Database::PostgreSql => "PostgreSQL 15",
+            Database::MySql => "MySQL 9.6",
+        }
+    }
+
     pub(crate) fn is_mysql(self) -> bool {
         self == Database::MySql
     }

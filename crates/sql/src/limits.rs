@@ -24,8 +24,16 @@ pub const OPERATORS_MAX: usize = 400;
 pub(crate) const RANGES_MAX: usize = 500;
 /// The most characters in a computed text.
 pub const TEXT_MAX: usize = 10_000;
-/// The most server states that the search for outcomes follows at once.
+/// The most server states that one step leads to.
+pub const STEP_OUTCOMES_MAX: usize = 1_000;
+/// The most server states that the outcomes of one order follow at once.
 pub const OUTCOMES_MAX: usize = 64;
+/// The most states in each stage of the search through every order.
+pub const STATES_MAX: usize = 100_000;
+/// The most orders that are counted. JSON's numbers are exact up to here.
+pub(crate) const ORDERS_MAX: u128 = 1_000_000_000_000_000;
+/// The random orders that are tried if there are too many to try all.
+pub(crate) const SAMPLES: u64 = 500;
 /// The most transactions that one search for a serial order replays.
 pub(crate) const SERIAL_REPLAYS_MAX: usize = 2_000;
 /// The largest product of rows, committed statements and committed transactions whose anomaly is named.

@@ -1,4 +1,5 @@
-//! The choice of an index. Real planners compare costs; the model follows fixed rules.
+//! The choice of an index. Real planners compare costs. The model finds the usual plan by fixed rules, and
+//! lists the others that a planner may prefer.
 
 use std::cmp::Reverse;
 
@@ -7,7 +8,22 @@ use crate::ranges::{Analysis, Range, Region, key_ranges};
 use crate::reply::Stop;
 use crate::schema::{Index, Table};
 use crate::statement::{Output, Scan, SortKey, Verb};
-use crate::value::KeyPart;
+use crate::value::{KeyPart, Row};
+
+/// A planner scans the table only if an index would find at least so many rows, and a fifth of all rows.
+/// MySQL 9.6 has done so for 7 of 30 rows, and for no table of four.
+const SCAN_ROWS_MIN: usize = 5;
+
+/// A way to the rows that a planner may take instead of the usual one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum Route {
+    Index(usize),
+    /// MySQL reads all of an index that has every column of the query.
+    WholeIndex(usize),
+    /// PostgreSQL finds the rows in an index, and visits them in their order of storage.
+    Bitmap(usize),
+    Table,
+}
 
 /// The way in which a statement finds its rows.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -25,6 +41,7 @@ pub(crate) struct Plan {
     pub is_sorted: bool,
     /// True if the index has all columns that the statement uses.
     pub is_covering: bool,
+    pub is_bitmap: bool,
 }
 
 /// The merit of an index for a condition. The derived order prefers the better index.
@@ -44,22 +61,25 @@ impl Plan {
         scan: &Scan,
         output: Option<&Output>,
         scope: Scope<'_>,
+        route: Option<Route>,
     ) -> Result<Plan, Stop> {
-        let regions = match scan.limit {
-            Some(0) => Vec::new(),
-            _ => Analysis { table, scope }.regions(scan.filter.as_ref())?,
+        let planner = Planner::new(table, scan, output, scope)?;
+        let index = match route {
+            None => planner.index(),
+            Some(Route::Index(it) | Route::WholeIndex(it) | Route::Bitmap(it)) => Some(it),
+            Some(Route::Table) => None,
         };
-        let planner = Planner { table, scan, output, regions, is_mysql: scope.database.is_mysql() };
-        let index = planner.index();
+        let is_bitmap = matches!(route, Some(Route::Bitmap(_)));
         // InnoDB's table is its clustered index.
         let walked = index.or(planner.is_mysql.then_some(0)).map(|index| &table.indexes[index]);
-        let direction = walked.and_then(|index| {
+        let direction = walked.filter(|_| !is_bitmap).and_then(|index| {
             planner
                 .direction(index)
                 .filter(|_| planner.may_walk_in_order() || planner.merit(index).is_some())
         });
+        let searched = index.filter(|_| !matches!(route, Some(Route::WholeIndex(_))));
         let columns =
-            index.map_or(&[][..], |index| planner.searched_columns(&table.indexes[index]));
+            searched.map_or(&[][..], |index| planner.searched_columns(&table.indexes[index]));
         let mut ranges = key_ranges(&planner.regions, columns);
         if direction == Some(true) {
             ranges.reverse();
@@ -74,8 +94,21 @@ impl Plan {
             }),
             is_sorted: direction.is_some() || planner.unsettled_order().is_empty(),
             is_covering: walked.is_some_and(|index| planner.is_covering(index)),
+            is_bitmap,
             regions: planner.regions,
         })
+    }
+
+    /// The routes that a planner may prefer to the usual one. `rows` gives the table's present rows.
+    pub fn other_routes(
+        table: &Table,
+        scan: &Scan,
+        output: Option<&Output>,
+        scope: Scope<'_>,
+        rows: &dyn Fn() -> Vec<Row>,
+    ) -> Vec<Route> {
+        let planner = Planner::new(table, scan, output, scope).ok();
+        planner.filter(|it| !it.regions.is_empty()).map_or(Vec::new(), |it| it.other_routes(rows))
     }
 }
 
@@ -87,13 +120,84 @@ struct Planner<'a> {
     is_mysql: bool,
 }
 
-impl Planner<'_> {
-    fn index(&self) -> Option<usize> {
-        let all = &self.table.indexes;
-        let allowed = || {
-            (0..all.len())
-                .filter(|it| self.scan.hinted.as_ref().is_none_or(|only| only.contains(it)))
+impl<'a> Planner<'a> {
+    fn new(
+        table: &'a Table,
+        scan: &'a Scan,
+        output: Option<&'a Output>,
+        scope: Scope<'_>,
+    ) -> Result<Planner<'a>, Stop> {
+        let regions = match scan.limit {
+            Some(0) => Vec::new(),
+            _ => Analysis::of_indexes(table, scope).regions(scan.filter.as_ref())?,
         };
+        Ok(Planner { table, scan, output, regions, is_mysql: scope.database.is_mysql() })
+    }
+
+    fn allowed(&self) -> impl Iterator<Item = usize> {
+        (0..self.table.indexes.len())
+            .filter(|it| self.scan.hinted.as_ref().is_none_or(|only| only.contains(it)))
+    }
+
+    fn ranges(&self, index: usize) -> Vec<Range> {
+        key_ranges(&self.regions, self.searched_columns(&self.table.indexes[index]))
+    }
+
+    fn other_routes(&self, rows: &dyn Fn() -> Vec<Row>) -> Vec<Route> {
+        let (all, Some(usual)) = (&self.table.indexes, self.index()) else { return Vec::new() };
+        let bounded = Vec::from_iter(self.allowed().filter(|&it| self.merit(&all[it]).is_some()));
+        let is_single =
+            |index| matches!(&self.ranges(index)[..], [only] if only.equal_prefix().is_some());
+        let finds_one = |&it: &usize| {
+            self.merit(&all[it]).is_some_and(|merit| merit.is_unique_lookup) && is_single(it)
+        };
+        // No plan costs less than the lookup of one row by its primary key.
+        if finds_one(&usual) && all[usual].is_primary && self.regions.len() == 1 {
+            return Vec::new();
+        }
+        let rows = rows();
+        let count = |&index: &usize| {
+            let ranges = self.ranges(index);
+            let keys = rows.iter().map(|row| self.table.key(index, row));
+            keys.filter(|key| ranges.iter().any(|it| it.contains(key))).count()
+        };
+        if finds_one(&usual) {
+            let others = bounded.into_iter().filter(|&it| it != usual && count(&it) <= 1);
+            return others.map(Route::Index).collect();
+        }
+        let is_ordered = !self.unsettled_order().is_empty();
+        let saves_sort = |it: usize| {
+            is_ordered && self.scan.limit.is_some() && self.direction(&all[it]).is_some()
+        };
+        let others =
+            self.allowed().filter(|&it| it != usual && (bounded.contains(&it) || saves_sort(it)));
+        let mut routes = Vec::from_iter(others.map(Route::Index));
+        let found = bounded.iter().map(count).min().unwrap_or(rows.len());
+        let is_forced = self.scan.hinted.is_some();
+        if self.is_mysql && !is_forced && !bounded.is_empty() && !is_single(usual) {
+            let is_cheap = |&it: &usize| {
+                let gives_order = !is_ordered || self.direction(&all[it]).is_some();
+                it > 0 && self.is_covering(&all[it]) && gives_order
+            };
+            let is_large_part = rows.len() <= 2 || 4 * found >= rows.len();
+            routes.extend(
+                self.allowed().filter(|it| is_large_part && is_cheap(it)).map(Route::WholeIndex),
+            );
+        } else if !self.is_mysql {
+            // All bitmap scans of a condition visit the same rows in the same order.
+            routes.push(bounded.first().map_or(Route::Table, |_| Route::Bitmap(usual)));
+        }
+        // A range of InnoDB's clustered index is a part of the table.
+        let is_clustered = self.is_mysql && (usual == 0 || bounded.contains(&0));
+        let is_unselective = found >= SCAN_ROWS_MIN && 5 * found >= rows.len();
+        if is_unselective && !is_forced && !is_clustered && !routes.contains(&Route::Table) {
+            routes.push(Route::Table);
+        }
+        routes
+    }
+
+    fn index(&self) -> Option<usize> {
+        let (all, allowed) = (&self.table.indexes, || self.allowed());
         let merits = allowed().filter_map(|index| Some((self.merit(&all[index])?, Reverse(index))));
         if let Some((_, Reverse(index))) = merits.max() {
             return Some(index);
@@ -123,7 +227,7 @@ impl Planner<'_> {
     }
 
     /// InnoDB also searches by the appended primary key, except in a unique index.
-    fn searched_columns<'a>(&self, index: &'a Index) -> &'a [usize] {
+    fn searched_columns<'i>(&self, index: &'i Index) -> &'i [usize] {
         if index.is_unique { &index.columns[..index.declared] } else { &index.columns }
     }
 

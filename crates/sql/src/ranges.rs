@@ -9,6 +9,7 @@ use crate::expression::{Comparison, Expression, Operator, Scope};
 use crate::limits::RANGES_MAX;
 use crate::reply::Stop;
 use crate::schema::Table;
+use crate::types::Type;
 use crate::value::{KeyPart, Value};
 
 /// A place between keys: just before or just after all keys that begin with `prefix`.
@@ -96,6 +97,8 @@ pub(crate) type Region = BTreeMap<usize, Range>;
 pub(crate) struct Analysis<'a> {
     pub table: &'a Table,
     pub scope: Scope<'a>,
+    /// The columns that get a range. The others would only multiply the regions.
+    pub columns: Vec<usize>,
 }
 
 fn anywhere() -> Vec<Region> {
@@ -110,7 +113,12 @@ fn limited(count: usize) -> Result<(), Stop> {
     Ok(())
 }
 
-impl Analysis<'_> {
+impl<'a> Analysis<'a> {
+    pub fn of_indexes(table: &'a Table, scope: Scope<'a>) -> Analysis<'a> {
+        let columns = table.indexes.iter().flat_map(|index| &index.columns).copied().collect();
+        Analysis { table, scope, columns }
+    }
+
     pub fn regions(&self, condition: Option<&Expression>) -> Result<Vec<Region>, Stop> {
         condition.map_or(Ok(anywhere()), |condition| self.regions_where(condition, true))
     }
@@ -162,8 +170,10 @@ impl Analysis<'_> {
         let (value, kind) = (right.evaluate(self.scope)?, self.table.columns[column].kind);
         let (part, database) = (value.key_part(kind.collation()), self.scope.database);
         // MySQL does not search for a number that the column cannot hold.
-        let is_storable =
-            || kind.convert(value, database).is_ok_and(|it| it.key_part(kind.collation()) == part);
+        let is_storable = || {
+            kind.convert(value.clone(), database)
+                .is_ok_and(|it| it.key_part(kind.collation()) == part)
+        };
         let is_futile = database.is_mysql()
             && kind.is_number()
             && comparison == Comparison::Equal
@@ -181,6 +191,10 @@ impl Analysis<'_> {
             Comparison::Greater => vec![above(Edge::after(part))],
             Comparison::Unequal if self.scope.database.is_mysql() => {
                 vec![below(Edge::before(part.clone())), above(Edge::after(part))]
+            }
+            Comparison::Unequal if kind == Type::Boolean => {
+                let opposite = Value::Boolean(value.truth() == Some(false));
+                vec![Range::point(opposite.key_part(kind.collation()))]
             }
             Comparison::Unequal => return Ok(anywhere()),
         };
@@ -210,9 +224,8 @@ impl Analysis<'_> {
         )
     }
 
-    /// A column without an index narrows no scan, and would only multiply the regions.
     fn on_column(&self, column: usize, ranges: Vec<Range>) -> Vec<Region> {
-        if !self.table.indexes.iter().any(|index| index.columns.contains(&column)) {
+        if !self.columns.contains(&column) {
             return anywhere();
         }
         ranges.into_iter().map(|range| Region::from([(column, range)])).collect()

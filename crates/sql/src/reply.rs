@@ -24,6 +24,17 @@ pub enum Reply {
     Skipped,
 }
 
+impl Reply {
+    /// True if the statement has found or written a row.
+    pub(crate) fn has_rows(&self) -> bool {
+        match self {
+            Reply::Rows(rows) => !rows.is_empty(),
+            Reply::Affected(count) => *count > 0,
+            _ => false,
+        }
+    }
+}
+
 /// Links hash this text, so it must not change.
 impl fmt::Display for Reply {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -139,9 +150,16 @@ impl Failure {
 pub(crate) enum Stop {
     /// The statement waits for a lock. The store keeps its progress.
     Wait,
+    /// The statement lets others overtake it. The store keeps its progress.
+    Pause,
     Fail(Failure),
     /// The model does not know what the real server would do.
     Unmodelled(Phrase),
+}
+
+/// True if a statement with this result will go on later.
+pub(crate) fn is_suspended(result: &Result<Reply, Stop>) -> bool {
+    matches!(result, Err(Stop::Wait | Stop::Pause))
 }
 
 impl From<Failure> for Stop {

@@ -1,10 +1,15 @@
 //! A run of a script, step by step, and the set of runs that a server's choices allow.
 
+mod settling;
+
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use stdx::stable_hash::hash_of;
+use stdx::{Phrase, phrase};
 
+use self::settling::{Branch, Settling};
+use crate::choice::{Choice, Latitude};
 use crate::level::Isolation;
 use crate::limits::OUTCOMES_MAX;
 use crate::refusal::Refusal;
@@ -70,19 +75,48 @@ impl Run {
     }
 
     /// The runs after a connection's next step, from the likeliest; none if it has no step left.
-    /// Beyond [`OUTCOMES_MAX`] runs, the list ends with one more.
-    pub fn step(&self, connection: usize) -> Result<Vec<Run>, Refusal> {
+    /// Beyond [`crate::limits::STEP_OUTCOMES_MAX`] runs, the list ends with one more.
+    ///
+    /// Links store a position in this list. So a wider latitude only appends to it.
+    pub fn step(&self, connection: usize, latitude: Latitude) -> Result<Vec<Run>, Refusal> {
         let Some(statement) = self.next_statement(connection) else { return Ok(Vec::new()) };
-        let mut ends = vec![(self.server.clone(), Vec::new())];
-        for number in (0..=statement).filter(|&it| self.server.is_untyped(it, connection)) {
-            ends = settle(ends, Move::Type(number))?;
-        }
-        let run = |(choice, (server, moves))| {
+        let has_step = |&other: &usize| {
+            let next = self.next_statement(other);
+            let is_later = |(number, own): (usize, usize)| own == other && number > statement;
+            if other == connection { self.script().steps().any(is_later) } else { next.is_some() }
+        };
+        let senders = Vec::from_iter((0..self.script().connections.len()).filter(has_step));
+        let ends = Settling { statement, connection, latitude, senders }.ends(&self.server)?;
+        let run = |(choice, Branch { server, moves })| {
             let step = Arc::new(Step { statement, connection, choice, moves });
             let steps = self.steps.iter().cloned().chain([step]).collect();
             Run { start: Arc::clone(&self.start), server, steps }
         };
         Ok(ends.into_iter().enumerate().map(run).collect())
+    }
+
+    fn choices(&self) -> impl Iterator<Item = (usize, Choice)> {
+        self.steps().flat_map(|step| &step.moves).filter_map(|made| match *made {
+            Move::Choose(statement, choice) => Some((statement, choice)),
+            _ => None,
+        })
+    }
+
+    /// The unusual choices of the server in this run, as a clause that can follow "if".
+    pub fn conditions(&self) -> Option<Phrase> {
+        let mut clauses = Vec::new();
+        for clause in self.choices().map(|(it, choice)| choice.clause(self.script(), it)) {
+            if !clauses.contains(&clause) {
+                clauses.push(clause);
+            }
+        }
+        clauses.into_iter().reduce(|first, next| phrase!("{0}, and {1}", first, next))
+    }
+
+    /// Of two runs with one result, the lesser is the clearer example: it needs fewer choices, and types
+    /// fewer statements into a connection that still waits.
+    pub(crate) fn intricacy(&self) -> (usize, usize) {
+        (self.choices().count(), self.queued_steps())
     }
 
     /// The number of steps up to the first deadlock.
@@ -92,7 +126,7 @@ impl Run {
     }
 
     /// The number of steps whose connection was still waiting, so that the statement had to queue.
-    pub fn queued_steps(&self) -> usize {
+    pub(crate) fn queued_steps(&self) -> usize {
         self.steps().filter(|step| !step.moves.contains(&Move::Start(step.statement))).count()
     }
 
@@ -105,51 +139,23 @@ impl Run {
     }
 }
 
-/// A server, and the moves that led to it.
-type Branch = (Server, Vec<Move>);
-
-/// Makes a move in each branch, and then every move that its server offers.
-fn settle(branches: Vec<Branch>, first: Move) -> Result<Vec<Branch>, Refusal> {
-    let mut stack = Vec::from_iter(branches.into_iter().rev().map(|branch| (branch, first)));
-    let (mut settled, mut forks) = (Vec::<Branch>::new(), BTreeSet::new());
-    while settled.len() <= OUTCOMES_MAX
-        && let Some(((mut server, mut moves), next)) = stack.pop()
-    {
-        server.apply(next)?;
-        moves.push(next);
-        match server.moves()[..] {
-            [] if settled.iter().any(|(other, _)| *other == server) => {}
-            [] => settled.push((server, moves)),
-            [only] => stack.push(((server, moves), only)),
-            ref several if forks.insert(hash_of(&server)) => {
-                stack.extend(several.iter().rev().map(|&it| ((server.clone(), moves.clone()), it)));
-            }
-            _ => {}
-        }
-    }
-    Ok(settled)
-}
-
-/// The runs of one order of steps. They differ in the server's choices: a deadlock's victim, or the order
-/// in which waiters wake.
+/// The runs of one order of steps. They differ in the server's choices.
 #[derive(Clone, Debug)]
 pub struct Outcomes {
     runs: Vec<Run>,
     is_complete: bool,
-}
-
-impl From<Run> for Outcomes {
-    fn from(run: Run) -> Outcomes {
-        Outcomes { runs: vec![run], is_complete: true }
-    }
+    latitude: Latitude,
 }
 
 impl Outcomes {
     /// The outcomes after a run's further steps, which are given by their connections.
-    pub fn of(run: Run, order: impl IntoIterator<Item = usize>) -> Result<Outcomes, Refusal> {
-        order
-            .into_iter()
-            .try_fold(Outcomes::from(run), |outcomes, connection| outcomes.step(connection))
+    pub fn of(
+        run: Run,
+        order: impl IntoIterator<Item = usize>,
+        latitude: Latitude,
+    ) -> Result<Outcomes, Refusal> {
+        let first = Outcomes { runs: vec![run], is_complete: true, latitude };
+        order.into_iter().try_fold(first, |outcomes, connection| outcomes.step(connection))
     }
 
     /// The outcomes after a connection's next step. Without such a step, they stay as they are.
@@ -157,19 +163,16 @@ impl Outcomes {
         if self.likeliest().next_statement(connection).is_none() {
             return Ok(self.clone());
         }
-        let mut runs = Vec::<Run>::new();
+        let (mut runs, mut is_complete) = (Vec::new(), self.is_complete);
         for run in &self.runs {
-            for next in run.step(connection)? {
-                if runs.iter().all(|known| known.server != next.server) {
-                    runs.push(next);
-                }
-            }
-            if runs.len() > OUTCOMES_MAX {
-                runs.truncate(OUTCOMES_MAX);
-                return Ok(Outcomes { runs, is_complete: false });
-            }
+            runs.extend(run.step(connection, self.latitude)?);
         }
-        Ok(Outcomes { runs, is_complete: self.is_complete })
+        runs.sort_by_cached_key(|run| run.choices().count());
+        let mut known = BTreeSet::new();
+        runs.retain(|run| known.insert(hash_of(&run.server)));
+        is_complete &= runs.len() <= OUTCOMES_MAX;
+        runs.truncate(OUTCOMES_MAX);
+        Ok(Outcomes { runs, is_complete, latitude: self.latitude })
     }
 
     /// The run in which the server makes its likeliest choices.

@@ -1,5 +1,7 @@
 //! Tables, columns and indexes.
 
+use std::sync::OnceLock;
+
 use crate::expression::{Expression, Scope};
 use crate::reply::{Failure, Stop};
 use crate::types::Type;
@@ -8,6 +10,8 @@ use crate::value::{Key, KeyPart, Row, Value};
 #[derive(Clone, Debug)]
 pub(crate) struct Table {
     pub name: String,
+    /// The schema or database, from the first name of the table that has one.
+    pub schema: OnceLock<String>,
     pub columns: Vec<Column>,
     /// In the order in which the server maintains them. InnoDB's first index is the clustered one.
     pub indexes: Vec<Index>,
@@ -19,7 +23,7 @@ pub(crate) struct Column {
     pub name: String,
     pub kind: Type,
     pub is_nullable: bool,
-    pub default: Value,
+    pub default: Expression,
     /// The first generated value, for `AUTO_INCREMENT`, `SERIAL` and identity columns.
     pub first_generated: Option<i128>,
     /// `GENERATED ALWAYS`: statements cannot give a value.
@@ -36,7 +40,7 @@ impl Column {
             name,
             kind,
             is_nullable: true,
-            default: Value::Null,
+            default: Expression::Constant(Value::Null),
             first_generated: None,
             is_always_generated: false,
             is_set_on_update: false,

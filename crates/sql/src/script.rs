@@ -1,11 +1,24 @@
 //! A script that has been read for one database.
 
+use stdx::{Phrase, phrase};
+
 use crate::client::Variable;
+use crate::clock::Timing;
 use crate::expression::Expression;
 use crate::level::Database;
 use crate::refusal::{Position, Refusal};
 use crate::schema::Table;
-use crate::statement::Command;
+use crate::statement::{Action, Assignment, Command, Data, Scan, Verb};
+use crate::wording::names;
+
+/// The rules by which a text runs. A stored run keeps its edition, so that it replays as it was recorded.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Edition {
+    /// Only `BEGIN` begins a transaction, no time passes, and statements are planned as they are written.
+    First,
+    /// The rules for every new run, and for every search.
+    Second,
+}
 
 /// Tables, their initial rows, and the statements of the connections.
 #[derive(Debug)]
@@ -15,6 +28,9 @@ pub struct Script {
     pub(crate) setup: Vec<Statement>,
     pub(crate) statements: Vec<Statement>,
     pub(crate) connections: Vec<String>,
+    /// `None` if no time passes.
+    pub(crate) timing: Option<Timing>,
+    pub(crate) edition: Edition,
 }
 
 /// One statement of a connection.
@@ -28,16 +44,79 @@ pub struct Statement {
     pub(crate) guard: Option<Expression>,
     /// The values of earlier replies that the statement uses, by slot.
     pub(crate) variables: Vec<Variable>,
+    /// The slots of the variables that hold a time.
+    pub(crate) time_slots: Vec<usize>,
     /// True for `SELECT … INTO`.
     pub(crate) stores_row: bool,
     /// False if the statement goes with its connection's next one, as `BEGIN` usually does.
     pub(crate) is_step: bool,
+    /// True if no `BEGIN` precedes the statement, but a `COMMIT` or `ROLLBACK` follows it.
+    pub(crate) implies_begin: bool,
+    /// The first statement that looks for rows in the same way.
+    pub(crate) search: usize,
+    /// The columns that the statement overwrites with a constant, whatever their value.
+    pub(crate) blind: Vec<usize>,
 }
 
 impl Script {
     /// Reads pasted SQL in the dialect of a database.
     pub fn read(text: &str, database: Database) -> Result<Script, Refusal> {
-        crate::read::script(text, database)
+        Script::read_as(text, database, Edition::Second)
+    }
+
+    /// Reads the SQL of a stored run.
+    pub fn read_as(text: &str, database: Database, edition: Edition) -> Result<Script, Refusal> {
+        crate::read::script(text, database, edition)
+    }
+
+    /// The earliest edition in which the text runs as this script does.
+    pub fn edition(&self) -> Edition {
+        self.edition
+    }
+
+    /// The connections that have a transaction without a `BEGIN`.
+    pub fn implied_transactions(&self) -> Vec<usize> {
+        let implies = |&it: &usize| self.statements_of(it).any(|it| it.implies_begin);
+        (0..self.connections.len()).filter(implies).collect()
+    }
+
+    /// The statements of one connection.
+    pub fn statements_of(&self, connection: usize) -> impl Iterator<Item = &Statement> {
+        self.statements.iter().filter(move |it| it.connection == connection)
+    }
+
+    /// The modelled server, and the way in which the text was read, in whole sentences.
+    pub fn reading(&self) -> Phrase {
+        let share = |connection| {
+            let count = self.statements_of(connection).count();
+            phrase!("{0|statement|statements} for {1}", count, names(self, &[connection]))
+        };
+        let shares = Vec::from_iter((0..self.connections.len()).map(share));
+        let version = Phrase::data(self.database.version());
+        let sentence = phrase!("The model of {0} got {1}.", version, Phrase::list(&shares));
+        match &self.implied_transactions()[..] {
+            [] => sentence,
+            implied => phrase!(
+                "{0} In {1}, a COMMIT or ROLLBACK implies the missing BEGIN.",
+                sentence,
+                names(self, implied)
+            ),
+        }
+    }
+
+    /// True if a connection's statement can give the column of an existing row a new value.
+    pub(crate) fn changes(&self, table: usize, column: usize) -> bool {
+        let is_automatic = self.tables[table].columns[column].is_set_on_update;
+        let on_table = self.statements.iter().filter(|it| it.table() == Some(table));
+        on_table.flat_map(Statement::assignments).any(|it| is_automatic || it.column == column)
+    }
+
+    /// True if a statement's condition tests a column that changes, as an optimistic lock does.
+    pub(crate) fn tests_changing_column(&self, statement: &Statement) -> bool {
+        statement.table().zip(statement.filter()).is_some_and(|(table, filter)| {
+            filter
+                .any(&|it| matches!(it, Expression::Column(column) if self.changes(table, *column)))
+        })
     }
 
     /// The database whose dialect and behaviour apply.
@@ -86,5 +165,70 @@ impl Statement {
     /// The SQL on one line, without label, comments and semicolon.
     pub fn text(&self) -> &str {
         &self.text
+    }
+
+    pub(crate) fn data(&self) -> Option<&Data> {
+        if let Command::Data(data) = &self.command { Some(data) } else { None }
+    }
+
+    pub(crate) fn scan(&self) -> Option<&Scan> {
+        if let Action::Scan(scan) = &self.data()?.action { Some(scan) } else { None }
+    }
+
+    pub(crate) fn table(&self) -> Option<usize> {
+        match &self.data()?.action {
+            Action::Compute(_) => None,
+            Action::Scan(scan) => Some(scan.table),
+            Action::Insert(insert) => Some(insert.table),
+        }
+    }
+
+    /// The `WHERE` of a query, a write or an upsert.
+    pub(crate) fn filter(&self) -> Option<&Expression> {
+        match &self.data()?.action {
+            Action::Compute(filter) | Action::Scan(Scan { filter, .. }) => filter.as_ref(),
+            Action::Insert(insert) => insert.upsert.as_ref()?.filter.as_ref(),
+        }
+    }
+
+    /// The assignments to an existing row.
+    pub(crate) fn assignments(&self) -> &[Assignment] {
+        match self.data().map(|it| &it.action) {
+            Some(Action::Scan(Scan { verb: Verb::Update(all), .. })) => all,
+            Some(Action::Insert(insert)) => {
+                insert.upsert.as_ref().and_then(|it| it.assignments.as_deref()).unwrap_or_default()
+            }
+            _ => &[],
+        }
+    }
+
+    /// The assignments to new rows.
+    pub(crate) fn insertions(&self) -> impl Iterator<Item = &Assignment> {
+        let rows = match self.data().map(|it| &it.action) {
+            Some(Action::Insert(insert)) => &insert.rows[..],
+            _ => &[],
+        };
+        rows.iter().flatten()
+    }
+
+    /// True if the reply tells the client something about this column of the rows that it has found.
+    pub(crate) fn reads(&self, column: usize) -> bool {
+        let Some(output) = self.data().and_then(|it| it.output.as_ref()) else { return false };
+        let is_query = self.data().is_some_and(|it| !it.is_write());
+        output
+            .inputs()
+            .into_iter()
+            .chain(self.filter().filter(|_| is_query))
+            .any(|it| it.uses(column))
+    }
+
+    /// All expressions of the statement, with their parts.
+    pub(crate) fn parts(&self) -> Vec<&Expression> {
+        let assigned = self.assignments().iter().chain(self.insertions()).map(|it| &it.value);
+        let order = self.scan().into_iter().flat_map(|it| &it.order).map(|it| &it.value);
+        let output =
+            self.data().and_then(|it| it.output.as_ref()).into_iter().flat_map(|it| it.inputs());
+        let all = self.guard.iter().chain(self.filter()).chain(assigned).chain(order).chain(output);
+        all.flat_map(Expression::parts).collect()
     }
 }

@@ -1,7 +1,7 @@
 //! The search for a serial order of the committed transactions that gives the same replies and tables.
 //!
 //! The search replays the transactions, so it compares values, not versions. The replay reuses the run's
-//! generated ids, because a server makes no guarantee about them.
+//! generated ids, times, plans and order of storage, because a server makes no guarantee about them.
 
 use std::collections::BTreeSet;
 
@@ -26,10 +26,13 @@ pub enum Serial {
 impl Run {
     /// Looks for a serial order that keeps the order within each connection.
     pub fn serial(&self) -> Serial {
+        if self.server.lost_update().is_some() {
+            return Serial::Impossible;
+        }
         let connections = 0..self.script().connections().len();
         let transactions =
             Vec::from_iter(connections.map(|it| self.server.committed_transactions(it)));
-        let mut stack = vec![(self.start.with_ids_of(&self.server), Vec::<usize>::new())];
+        let mut stack = vec![(self.start.with_choices_of(&self.server), Vec::<usize>::new())];
         let (mut seen, mut replays) = (BTreeSet::new(), 0);
         let rows = |server: &Server| Vec::from_iter(server.tables().into_iter().map(|it| it.1));
         while let Some((server, order)) = stack.pop() {

@@ -1,23 +1,30 @@
 //! A server with its connections: the queueing of statements, the waking of waiters, and deadlocks.
 
+mod choices;
+pub(crate) mod overwrites;
 mod replay;
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use stdx::{Phrase, phrase};
 
+use self::overwrites::Overwrites;
+use crate::choice::Choice;
+use crate::clock::Clock;
 use crate::expression::Scope;
 use crate::innodb::InnoDb;
+use crate::journal::Journal;
 use crate::level::{Database, Isolation};
 use crate::lock::{Lock, LockStatus};
-use crate::plan::Plan;
+use crate::plan::{Plan, Route};
 use crate::postgres::Postgres;
 use crate::refusal::Refusal;
-use crate::reply::{Failure, Reply, Stop};
+use crate::reply::{Failure, Reply, Stop, is_suspended};
 use crate::script::{Script, Statement};
 use crate::session::{self, Session};
-use crate::statement::{Action, Command};
+use crate::statement::{Action, Command, Control, Modes};
 use crate::store::{Engine, Request, Store, Transaction, TransactionId};
 use crate::value::{Row, Value, sort_rows};
 
@@ -28,6 +35,18 @@ pub struct Server {
     /// The default of each connection.
     isolation: Isolation,
     state: State,
+    has_waited: Vec<bool>,
+    chosen: Chosen,
+}
+
+/// The choices so far. Servers that differ only in these behave alike from now on, and count as equal.
+#[derive(Clone, Debug, Default)]
+struct Chosen {
+    routes: BTreeMap<usize, Route>,
+    /// Tables, and the orders of their initial rows.
+    arrangements: Vec<(usize, u8)>,
+    /// The number of locks after which the statement of the next move pauses.
+    pause: Option<usize>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -38,10 +57,17 @@ struct State {
     queued: Vec<usize>,
     /// The statements that have started and not finished, in the order of their latest waits.
     waiting: Vec<usize>,
+    /// The statements that others are overtaking.
+    paused: Vec<usize>,
     replies: Vec<Option<Reply>>,
-    has_waited: Vec<bool>,
     /// The transaction in which each statement has run.
     owners: Vec<Option<TransactionId>>,
+    /// The unusual routes of the statements that have not finished.
+    routes: BTreeMap<usize, Route>,
+    /// The updates whose count is 0 although they have found a row, because they left it as it was.
+    matched: BTreeSet<usize>,
+    clock: Clock,
+    overwrites: Overwrites,
 }
 
 /// An event at the server.
@@ -51,18 +77,24 @@ pub(crate) enum Move {
     Type(usize),
     /// The server starts a queued statement.
     Start(usize),
-    /// A statement goes on after a wait.
+    /// The server departs from its usual behaviour, for the move that follows.
+    Choose(usize, Choice),
+    /// A statement goes on after a wait or a pause.
     Resume(usize),
     /// A waiting statement fails as the victim of a deadlock.
     Abort(usize),
 }
 
-/// The way in which the model finds a statement's rows. A real planner may choose another.
+/// The way in which a run finds a statement's rows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Access {
     /// A scan of the index with this name.
     Index(String),
+    /// A scan of all keys of the index with this name.
+    WholeIndex(String),
+    /// A search in the index with this name, whose rows are then read in their order of storage.
+    Bitmap(String),
     /// A scan of the whole table.
     Table,
     /// No scan, because the condition cannot be true.
@@ -74,6 +106,8 @@ impl Access {
     pub fn description(&self) -> Phrase {
         match self {
             Access::Index(name) => phrase!("index {0}", *name),
+            Access::WholeIndex(name) => phrase!("all of index {0}", *name),
+            Access::Bitmap(name) => phrase!("bitmap scan of index {0}", *name),
             Access::Table => phrase!("table scan"),
             Access::Nothing => phrase!("no scan"),
         }
@@ -82,8 +116,11 @@ impl Access {
 
 impl Move {
     pub fn statement(self) -> usize {
-        let (Move::Type(number) | Move::Start(number) | Move::Resume(number) | Move::Abort(number)) =
-            self;
+        let (Move::Type(number)
+        | Move::Start(number)
+        | Move::Resume(number)
+        | Move::Abort(number)
+        | Move::Choose(number, _)) = self;
         number
     }
 }
@@ -102,10 +139,15 @@ impl Server {
             queued: Vec::new(),
             waiting: Vec::new(),
             replies: vec![None; script.statements.len()],
-            has_waited: vec![false; script.statements.len()],
+            paused: Vec::new(),
+            routes: BTreeMap::new(),
+            matched: BTreeSet::new(),
+            clock: Clock::default(),
+            overwrites: Overwrites::default(),
             owners: vec![None; script.statements.len()],
         };
-        Ok(Server { script, isolation, state })
+        let has_waited = vec![false; script.statements.len()];
+        Ok(Server { script, isolation, state, has_waited, chosen: Chosen::default() })
     }
 
     /// The script that the server runs.
@@ -119,8 +161,28 @@ impl Server {
         if !unsettled.is_empty() {
             return unsettled;
         }
-        let is_idle = |statement: &usize| self.waiting(self.connection_of(*statement)).is_none();
+        let is_idle = |statement: &usize| !self.is_busy(self.connection_of(*statement));
         Vec::from_iter(self.state.queued.iter().copied().find(is_idle).map(Move::Start))
+    }
+
+    /// The statements that have paused, and can go on at any time.
+    pub(crate) fn paused(&self) -> &[usize] {
+        &self.state.paused
+    }
+
+    fn is_running(&self, statement: usize) -> bool {
+        self.state.waiting.contains(&statement) || self.state.paused.contains(&statement)
+    }
+
+    /// True if a statement of the connection waits or has paused.
+    pub(crate) fn is_busy(&self, connection: usize) -> bool {
+        let mut running = self.state.waiting.iter().chain(&self.state.paused);
+        running.any(|&it| self.connection_of(it) == connection)
+    }
+
+    /// A hash of all that decides the later replies and the verdict. It ignores who has had to wait.
+    pub(crate) fn outlook(&self) -> u64 {
+        stdx::stable_hash::hash_of(&self.state)
     }
 
     /// The waiters that can go on; or else the possible victims of a deadlock.
@@ -154,21 +216,31 @@ impl Server {
     }
 
     /// Makes one of [`Server::moves`]; or, if there is none, types a connection's next statement.
-    pub(crate) fn apply(&mut self, step: Move) -> Result<(), Refusal> {
+    /// Returns the rows that the move has locked.
+    pub(crate) fn apply(&mut self, step: Move) -> Result<Vec<Row>, Refusal> {
+        let journal = Journal { pause: self.chosen.pause.take(), ..Journal::default() };
         match step {
             Move::Type(statement) => self.state.queued.push(statement),
+            Move::Choose(statement, choice) => self.choose(statement, choice),
             Move::Start(statement) | Move::Resume(statement) => {
+                let ticks = self.script.timing.as_ref().is_some_and(|it| it.ticks[statement]);
+                if ticks && step == Move::Start(statement) {
+                    self.state.clock.stamp(statement, self.timed_with(statement));
+                }
                 self.state.queued.retain(|other| *other != statement);
-                let result = self.execute(statement);
+                let result = self.execute(statement, &journal);
+                if result == Ok(Reply::Affected(0)) && !journal.updated.borrow().is_empty() {
+                    self.state.matched.insert(statement);
+                }
+                self.state.overwrites.record(&self.script, statement, &journal);
                 self.conclude(statement, result)?;
             }
             Move::Abort(statement) => self.conclude(statement, Err(Failure::Deadlock.into()))?,
         }
         if self.unsettled().is_empty() {
-            let State { waiting, has_waited, .. } = &mut self.state;
-            waiting.iter().for_each(|&statement| has_waited[statement] = true);
+            self.state.waiting.iter().for_each(|&statement| self.has_waited[statement] = true);
         }
-        Ok(())
+        Ok(journal.locked.into_inner())
     }
 
     /// Makes a move that has succeeded in the same state before.
@@ -186,23 +258,23 @@ impl Server {
 
     /// True for a statement of this connection that the user has not typed yet.
     pub(crate) fn is_untyped(&self, statement: usize, connection: usize) -> bool {
-        let State { queued, waiting, replies, .. } = &self.state;
+        let State { queued, replies, .. } = &self.state;
         self.connection_of(statement) == connection
             && replies[statement].is_none()
             && !queued.contains(&statement)
-            && !waiting.contains(&statement)
+            && !self.is_running(statement)
     }
 
     /// True if a user sees the same replies, waits and tables on both servers.
     pub fn looks_like(&self, other: &Server) -> bool {
         (0..self.script.statements.len()).all(|it| self.reply(it) == other.reply(it))
-            && self.state.has_waited == other.state.has_waited
+            && self.has_waited == other.has_waited
             && self.tables() == other.tables()
     }
 
-    fn execute(&mut self, number: usize) -> Result<Reply, Stop> {
+    fn execute(&mut self, number: usize, journal: &Journal) -> Result<Reply, Stop> {
         let (statement, variables) = (&self.script.statements[number], self.variables(number));
-        let scope = scope_of(&self.script, statement, &variables);
+        let (scope, route) = (self.scope(number, &variables), self.route(number));
         if variables.contains(&None)
             || !statement.guard.as_ref().map_or(Ok(true), |it| it.holds(scope))?
         {
@@ -211,18 +283,24 @@ impl Server {
         let store = &mut *self.state.engine.0;
         let (session, id) =
             (&mut self.state.sessions[statement.connection], TransactionId::of(number));
+        if statement.implies_begin && session.transaction.is_none() {
+            let begin = Control::Begin { modes: Modes::default(), takes_snapshot: false };
+            session.control(store, id, begin)?;
+        }
         let new_id = matches!(statement.command, Command::Data(_)).then_some(id);
         self.state.owners[number] = session.transaction.map(|it| it.id).or(new_id);
         let reply = match &statement.command {
             Command::Control(control) => {
                 session.control(store, id, *control).map(|()| Reply::Done)?
             }
-            Command::Data(data) => session.execute(
-                store,
-                id,
-                (&self.script.tables, data, statement.position),
-                scope,
-            )?,
+            Command::Data(data) => {
+                let (tables, position) = (&self.script.tables[..], statement.position);
+                let transaction = Transaction::alone(id);
+                session.execute(
+                    store,
+                    Request { transaction, position, tables, data, scope, journal, route },
+                )?
+            }
         };
         match &reply {
             Reply::Rows(rows) if statement.stores_row && rows.len() > 1 => Err(Stop::Unmodelled(
@@ -235,9 +313,14 @@ impl Server {
     fn conclude(&mut self, number: usize, result: Result<Reply, Stop>) -> Result<(), Refusal> {
         let (statement, state) = (&self.script.statements[number], &mut self.state);
         state.waiting.retain(|other| *other != number);
+        state.paused.retain(|other| *other != number);
+        if !is_suspended(&result) {
+            state.routes.remove(&number);
+        }
         match result {
             Ok(reply) => state.replies[number] = Some(reply),
             Err(Stop::Wait) => state.waiting.push(number),
+            Err(Stop::Pause) => state.paused.push(number),
             Err(Stop::Fail(failure)) => {
                 state.sessions[statement.connection].fail(&mut *state.engine.0, failure);
                 state.replies[number] = Some(Reply::Failed(failure));
@@ -250,6 +333,11 @@ impl Server {
     pub(crate) fn variables(&self, statement: usize) -> Vec<Option<Value>> {
         let variables = &self.script.statements[statement].variables;
         variables.iter().map(|variable| variable.value(&self.state.replies)).collect()
+    }
+
+    pub(crate) fn scope<'a>(&self, number: usize, variables: &'a [Option<Value>]) -> Scope<'a> {
+        let scope = scope_of(&self.script, &self.script.statements[number]);
+        Scope { variables, now: self.state.clock.now(number), ..scope }
     }
 
     pub(crate) fn connection_of(&self, statement: usize) -> usize {
@@ -279,7 +367,7 @@ impl Server {
 
     /// True if the statement was blocked at a time when nothing else could happen.
     pub fn has_waited(&self, statement: usize) -> bool {
-        self.state.has_waited[statement]
+        self.has_waited[statement]
     }
 
     /// The statement of a connection that has started and not finished.
@@ -324,12 +412,16 @@ impl Server {
         let (Action::Scan(scan), false) = (&data.action, variables.contains(&None)) else {
             return None;
         };
-        let (table, scope) =
-            (&self.script.tables[scan.table], scope_of(&self.script, statement, &variables));
-        let plan = Plan::new(table, scan, data.output.as_ref(), scope).ok()?;
+        let (table, scope) = (&self.script.tables[scan.table], self.scope(number, &variables));
+        let (route, name) = (self.route(number), |index: usize| table.indexes[index].name.clone());
+        let plan = Plan::new(table, scan, data.output.as_ref(), scope, route).ok()?;
         Some(match plan.index {
             _ if plan.ranges.is_empty() => Access::Nothing,
-            Some(index) => Access::Index(table.indexes[index].name.clone()),
+            Some(index) if plan.is_bitmap => Access::Bitmap(name(index)),
+            Some(index) if route == Some(Route::WholeIndex(index)) => {
+                Access::WholeIndex(name(index))
+            }
+            Some(index) => Access::Index(name(index)),
             None => Access::Table,
         })
     }
@@ -357,7 +449,7 @@ impl Server {
 /// Compares the states of two servers that run the same script.
 impl PartialEq for Server {
     fn eq(&self, other: &Server) -> bool {
-        self.state == other.state
+        self.state == other.state && self.has_waited == other.has_waited
     }
 }
 
@@ -365,34 +457,34 @@ impl Eq for Server {}
 
 impl Hash for Server {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.state.hash(hasher);
+        (&self.state, &self.has_waited).hash(hasher);
     }
 }
 
-pub(crate) fn scope_of<'a>(
-    script: &Script,
-    statement: &Statement,
-    variables: &'a [Option<Value>],
-) -> Scope<'a> {
-    let is_write = matches!(&statement.command, Command::Data(data) if data.is_write());
-    Scope { variables, is_write, ..Scope::new(script.database) }
+fn scope_of(script: &Script, statement: &Statement) -> Scope<'static> {
+    Scope {
+        is_write: statement.data().is_some_and(|it| it.is_write()),
+        ..Scope::new(script.database)
+    }
 }
 
 fn set_up(store: &mut dyn Store, script: &Script) -> Result<(), Refusal> {
-    let (id, isolation) = (TransactionId::SETUP, Isolation::ReadCommitted);
-    let transaction = Transaction { id, isolation, is_read_only: false, is_autocommit: false };
+    let (id, transaction) = (TransactionId::SETUP, Transaction::alone(TransactionId::SETUP));
     for statement in &script.setup {
         let Command::Data(data) = &statement.command else { continue };
-        let scope = scope_of(script, statement, &[]);
+        let (scope, journal) = (scope_of(script, statement), &Journal::default());
         let (position, tables) = (statement.position, &script.tables[..]);
-        match session::run(store, Request { transaction, position, tables, data, scope }) {
+        match session::run(
+            store,
+            Request { transaction, position, tables, data, scope, journal, route: None },
+        ) {
             Err(Stop::Fail(failure)) => {
                 let message =
                     phrase!("this statement of the setup fails: {0}", failure.description());
                 return Err(statement.position.refuse(message));
             }
             Err(Stop::Unmodelled(message)) => return Err(statement.position.refuse(message)),
-            Ok(_) | Err(Stop::Wait) => {}
+            Ok(_) | Err(Stop::Wait | Stop::Pause) => {}
         }
     }
     // Only a serializable transaction can fail to commit.

@@ -5,9 +5,7 @@ use stdx::phrase;
 use crate::expression::Scope;
 use crate::level::{Database, Isolation};
 use crate::plan::Plan;
-use crate::refusal::Position;
 use crate::reply::{Failure, Reply, Stop};
-use crate::schema::Table;
 use crate::statement::{Action, Control, Data, Mode, Modes};
 use crate::store::{Request, Store, Transaction, TransactionId};
 use crate::value::Row;
@@ -133,14 +131,10 @@ impl Session {
         Ok(())
     }
 
-    /// Starts or continues a statement that reads or writes rows.
-    pub fn execute(
-        &mut self,
-        store: &mut dyn Store,
-        id: TransactionId,
-        (tables, data, position): (&[Table], &Data, Position),
-        scope: Scope<'_>,
-    ) -> Result<Reply, Stop> {
+    /// Starts or continues a statement that reads or writes rows. Of the request's transaction, only the id
+    /// counts, for a transaction that this statement begins.
+    pub fn execute(&mut self, store: &mut dyn Store, request: Request<'_>) -> Result<Reply, Stop> {
+        let Request { data, scope, transaction: Transaction { id, .. }, .. } = request;
         let is_mysql = self.database.is_mysql();
         if self.has_failed {
             return Err(Failure::Aborted.into());
@@ -162,7 +156,7 @@ impl Session {
         if transaction.is_read_only && writes {
             return Err(Failure::ReadOnly.into());
         }
-        let reply = run(store, Request { transaction, position, tables, data, scope })?;
+        let reply = run(store, Request { transaction, ..request })?;
         if transaction.is_autocommit {
             self.end(store, true)?;
         }
@@ -178,7 +172,8 @@ pub(crate) fn run(store: &mut dyn Store, request: Request<'_>) -> Result<Reply, 
             compute(data, scope)
         }
         Action::Scan(scan) => {
-            let plan = Plan::new(&tables[scan.table], scan, data.output.as_ref(), scope)?;
+            let plan =
+                Plan::new(&tables[scan.table], scan, data.output.as_ref(), scope, request.route)?;
             store.scan(request, scan, &plan)
         }
         Action::Insert(insert) => store.insert(request, insert),

@@ -5,7 +5,9 @@ use std::cmp::Ordering;
 use rust_decimal::Decimal;
 
 use crate::collation::Collation;
-use crate::expression::{Arithmetic, Expression, Scope, arithmetic, evaluate_all, extreme};
+use crate::expression::{
+    Arithmetic, Comparison, Expression, Operator, Scope, arithmetic, evaluate_all, extreme,
+};
 use crate::level::Isolation;
 use crate::lock::LockMode;
 use crate::reply::Stop;
@@ -122,7 +124,7 @@ impl Locking {
     pub const SHARED: Locking = Locking { mode: Mode::Shared, contention: Contention::Wait };
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct SortKey {
     pub value: Expression,
     pub collation: Collation,
@@ -200,6 +202,24 @@ impl Scan {
         self.filter.as_ref().map_or(Ok(true), |filter| filter.holds(scope.at(row)))
     }
 
+    /// True if the condition demands that an expression equals a constant.
+    pub(crate) fn fixes(&self, value: &Expression) -> bool {
+        self.filter.iter().flat_map(Expression::conjuncts).any(|condition| {
+            matches!(condition, Expression::Apply(Operator::Compare(Comparison::Equal, _), both)
+                if both.contains(value) && both.iter().any(Expression::is_constant))
+        })
+    }
+
+    /// True if `ORDER BY` or an equality decides each column of a unique key, so that no two rows tie.
+    pub(crate) fn has_definite_order(&self, table: &Table) -> bool {
+        let is_decided = |&column: &usize| {
+            let own = Expression::Column(column);
+            self.order.iter().any(|key| key.value == own) || self.fixes(&own)
+        };
+        let mut unique = table.indexes.iter().filter(|it| it.is_unique);
+        unique.any(|it| it.columns[..it.declared].iter().all(is_decided))
+    }
+
     /// The number of matching rows after which the statement needs no more.
     pub(crate) fn rows_needed(&self) -> usize {
         self.limit.map_or(usize::MAX, |limit| limit.saturating_add(self.offset))
@@ -265,8 +285,8 @@ pub(crate) fn new_row(
     given: &[Assignment],
     scope: Scope<'_>,
 ) -> Result<Vec<Value>, Stop> {
-    let defaults: Vec<Value> = table.columns.iter().map(|column| column.default.clone()).collect();
-    assigned(table, &defaults, given, scope)
+    let defaults = table.columns.iter().map(|column| column.default.evaluate(scope));
+    assigned(table, &defaults.collect::<Result<Vec<_>, _>>()?, given, scope)
 }
 
 impl Output {

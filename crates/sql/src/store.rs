@@ -6,9 +6,10 @@ use std::fmt::Debug;
 use std::hash::{Hash, Hasher};
 
 use crate::expression::Scope;
+use crate::journal::Journal;
 use crate::level::Isolation;
 use crate::lock::Lock;
-use crate::plan::Plan;
+use crate::plan::{Plan, Route};
 use crate::refusal::Position;
 use crate::reply::{Failure, Reply, Stop};
 use crate::schema::Table;
@@ -59,6 +60,18 @@ pub(crate) struct Transaction {
     pub is_autocommit: bool,
 }
 
+impl Transaction {
+    /// A transaction of the setup or of a serial replay, which runs alone.
+    pub fn alone(id: TransactionId) -> Transaction {
+        Transaction {
+            id,
+            isolation: Isolation::ReadCommitted,
+            is_read_only: false,
+            is_autocommit: false,
+        }
+    }
+}
+
 /// A row as one transaction has written it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Version {
@@ -78,13 +91,19 @@ pub(crate) struct Request<'a> {
     pub tables: &'a [Table],
     pub data: &'a Data,
     pub scope: Scope<'a>,
+    pub journal: &'a Journal,
+    /// `None` for the usual route.
+    pub route: Option<Route>,
 }
 
 impl Request<'_> {
     /// The reply for the rows that the statement has found or written.
     pub fn reply(&self, rows: &[Row], affected: u32) -> Result<Reply, Stop> {
         match &self.data.output {
-            Some(output) => output.of(rows, self.scope).map(Reply::Rows),
+            Some(output) => {
+                self.journal.returned.replace(rows.to_vec());
+                output.of(rows, self.scope).map(Reply::Rows)
+            }
             None => Ok(Reply::Affected(affected)),
         }
     }
@@ -161,6 +180,17 @@ pub(crate) trait Store: StoreValue {
 
     /// Removes the versions that the setup has replaced, as a server does after a while.
     fn purge(&mut self, tables: &[Table]);
+
+    /// True if a table has a deleted key that bounds a gap, and that no snapshot needs.
+    fn can_purge(&self, _table: usize) -> bool {
+        false
+    }
+
+    /// Removes those keys.
+    fn purge_table(&mut self, _table: usize) {}
+
+    /// Reorders the initial rows of a table, if the database keeps them in no particular order.
+    fn rearrange(&mut self, _table: usize, _definition: &Table, _arrangement: u8) {}
 
     /// All locks, with their owners.
     fn locks(&self, tables: &[Table]) -> Vec<(TransactionId, Lock)>;

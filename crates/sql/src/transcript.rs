@@ -57,6 +57,9 @@ impl Run {
                     deadlock = Some(server.clone());
                 }
                 server.repeat(made);
+                if matches!(made, Move::Choose(..)) {
+                    continue;
+                }
                 let statement = made.statement();
                 let record = &mut records[statement];
                 if let Some(reply) =
@@ -105,6 +108,9 @@ fn unfinished(server: &Server, step: &Step) -> Option<Phrase> {
             let blockers = names(script, &server.blockers(connection));
             phrase!("waits for {0}, because it needs {1}", blockers, lock.need())
         }
+        _ if server.paused().contains(&step.statement) => {
+            phrase!("starts a statement, which is still running")
+        }
         _ => phrase!("is still waiting, so its next statement queues"),
     };
     Some(clause(server, step.statement, predicate))
@@ -149,6 +155,7 @@ fn entry(server: &Server, statement: usize, record: &Record, step: usize) -> Ent
     let Some(reply) = server.reply(statement) else {
         let result = match server.waiting(connection) == Some(statement) {
             true => waits(&server.blockers(connection)),
+            false if server.paused().contains(&statement) => phrase!("is still running"),
             false => phrase!("is queued"),
         };
         return Entry { result, mood: Mood::Warning };

@@ -29,13 +29,18 @@ pub(crate) enum Type {
         collation: Collation,
     },
     Date,
-    Timestamp,
+    /// `digits` is the number of fractional digits of a second.
+    Timestamp {
+        digits: u8,
+    },
 }
 
 impl Type {
     pub const INT: Type = Type::Integer { bits: 32, is_unsigned: false };
     pub(crate) const BIGINT: Type = Type::Integer { bits: 64, is_unsigned: false };
     pub const DECIMAL: Type = Type::Decimal { size: None, is_unsigned: false };
+
+    pub(crate) const TIMESTAMP: Type = Type::Timestamp { digits: 6 };
 
     pub fn text(collation: Collation) -> Type {
         Type::Text { length: None, is_fixed: false, collation }
@@ -59,7 +64,7 @@ impl Type {
     }
 
     pub fn is_time(self) -> bool {
-        matches!(self, Type::Date | Type::Timestamp)
+        matches!(self, Type::Date | Type::Timestamp { .. })
     }
 
     pub(crate) fn is_comparable_with(self, other: Type) -> bool {
@@ -79,7 +84,7 @@ impl Type {
             Type::Boolean => phrase!("a boolean"),
             Type::Integer { .. } | Type::Decimal { .. } => phrase!("a number"),
             Type::Text { .. } => phrase!("a text"),
-            Type::Date | Type::Timestamp => phrase!("a date"),
+            Type::Date | Type::Timestamp { .. } => phrase!("a date"),
         }
     }
 
@@ -106,8 +111,8 @@ impl Type {
                 fitted(&value.to_string(), length, is_fixed, database)
             }
             (Type::Date, Value::Time(time)) => Ok(Value::Time(Time::date(time.at.date()))),
-            (Type::Timestamp, Value::Time(time)) => {
-                Ok(Value::Time(Time { is_date: false, ..time }))
+            (Type::Timestamp { digits }, Value::Time(time)) => {
+                Ok(Value::Time(Time::truncated(time.at, digits)))
             }
             (Type::Integer { .. } | Type::Decimal { .. }, Value::Text(text)) => {
                 let number = Decimal::from_str_exact(text.trim()).map_err(|_| {

@@ -3,16 +3,14 @@
 use std::fmt;
 use std::sync::Arc;
 
-use jiff::civil::{Date, DateTime, datetime};
+use jiff::SignedDuration;
+use jiff::civil::{Date, DateTime};
 use rust_decimal::Decimal;
 
 use crate::collation::Collation;
 
 /// The values of a row, by column.
 pub type Row = Arc<[Value]>;
-
-/// The value of `NOW()`. The model has no clock.
-pub(crate) const NOW: DateTime = datetime(2030, 1, 1, 0, 0, 0, 0);
 
 /// A value of SQL.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -58,6 +56,12 @@ impl Time {
             return None;
         }
         Some(Time { at: text.parse().ok()?, is_date: text.len() == 10 })
+    }
+
+    /// A timestamp with so many fractional digits of a second.
+    pub(crate) fn truncated(at: DateTime, digits: u8) -> Time {
+        let excess = at.subsec_nanosecond() % 10_i32.pow(9 - u32::from(digits));
+        Time { at: at.saturating_sub(SignedDuration::from_nanos(excess.into())), is_date: false }
     }
 
     pub(crate) fn date(date: Date) -> Time {

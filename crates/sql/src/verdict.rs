@@ -51,7 +51,7 @@ pub struct Verdict {
     pub label: Phrase,
     /// The mood of the label.
     pub mood: Mood,
-    /// The anomaly and the comparison with the serial orders, in whole sentences.
+    /// The anomaly, the comparison with the serial orders, and the server's choices, in whole sentences.
     pub sentence: Phrase,
 }
 
@@ -114,6 +114,10 @@ impl Run {
             Serial::Undecided => phrase!("There are too many serial orders to compare."),
         };
         let sentence = cause.map_or(sentence.clone(), |cause| phrase!("{0} {1}", cause, sentence));
+        let sentence = match self.conditions() {
+            Some(conditions) => phrase!("{0} This happens if {1}.", sentence, conditions),
+            None => sentence,
+        };
         Verdict { facts, anomaly, label, mood, sentence }
     }
 

@@ -8,6 +8,7 @@ use super::annotations::words;
 use super::template::from_template;
 use super::{Session, SessionError};
 use crate::page::fields::Fields;
+use crate::protocol::Source;
 use crate::scenario::Pace;
 use crate::world::workload::{REST_MS, WORKLOADS};
 
@@ -156,7 +157,7 @@ impl Session {
     /// `value` has the level, the number of steps to show, and each step's action and outcome.
     fn with_scripted_steps(&self, value: &str) -> Result<String, SessionError> {
         let scenario = self.timeline.scenario();
-        let numbers = value.split(' ').map(|it| it.parse().ok()).collect::<Option<Vec<u8>>>();
+        let numbers = value.split(' ').map(|it| it.parse().ok()).collect::<Option<Vec<u16>>>();
         let (Some([level, shown, steps @ ..]), Some(_)) =
             (numbers.as_deref(), scenario.config.scripted())
         else {
@@ -164,8 +165,14 @@ impl Session {
                 format!("“{value}” are no steps of this run").into(),
             ));
         };
-        let steps = Vec::from_iter(steps.chunks_exact(2).map(|step| (step[0], step[1].into())));
-        Ok(self.text_of(scenario.with_scripted_steps((*level).into(), &steps, (*shown).into())))
+        let steps = Vec::from_iter(steps.chunks_exact(2).map(|step| (step[0] as u8, step[1])));
+        let mut other = scenario.with_scripted_steps((*level).into(), &steps, (*shown).into());
+        // Only the stored run itself keeps the rules of an older version.
+        let source = scenario.config.text().map(|it| Source::New(it.source()));
+        if let Some(Ok(latest)) = source.and_then(|it| scenario.entry().define(it)) {
+            other.config.definition = Some(latest);
+        }
+        Ok(self.text_of(other))
     }
 
     /// The scenario of the form for a new run. Fields that are absent keep the protocol's defaults.

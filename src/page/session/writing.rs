@@ -74,7 +74,7 @@ fn define_for(
 /// # Errors
 /// Only that the code for it is not there yet: what is wrong with the text is part of the answer.
 pub fn protocol_text(source: &str) -> Result<ProtocolText, SessionError> {
-    Ok(match define(Source::Text(source, 1))? {
+    Ok(match define(Source::New(source))? {
         Ok(definition) => ProtocolText { problem: None, names: definition.names().to_vec() },
         Err(Fault { line, column, message }) => {
             let problem = Some(TextProblem { line, column, message });
@@ -153,7 +153,7 @@ impl Session {
         let is_scripted = old.config.scripted().is_some();
         let protocol = if is_scripted { old.entry().id() } else { WRITTEN };
         let definition =
-            define_for(protocol, Source::Text(source, 1))?.map_err(|fault| SessionError {
+            define_for(protocol, Source::New(source))?.map_err(|fault| SessionError {
                 line: Some(fault.line),
                 column: Some(fault.column),
                 ..SessionError::text(fault.message)

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use sql::{Database, Isolation, Refusal, Run, Script};
+use sql::{Database, Edition, Isolation, Latitude, Refusal, Run, Script};
 use stdx::phrase;
 
 use super::Disk;
@@ -11,19 +11,32 @@ use crate::protocol::definition::{Declarations, ScriptedRun};
 use crate::protocol::{Definition, Fault, Name, Source};
 
 const USUAL: &str = include_str!("usual.sql");
+/// The number of [`Edition::Second`] in scenarios and links.
+const VERSION: u32 = 2;
 
 /// For each level, the run before its first step, or the reason why that level cannot run the text.
 pub type Starts = [Result<Run, Refusal>; LEVELS.len()];
 
+/// The starts of a text. They differ only for a stored text of the first version.
+#[derive(Debug)]
+pub struct Readings {
+    /// For the run itself.
+    pub own: Starts,
+    /// For every other run of the text, and for the search.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub latest: Starts,
+}
+
 /// A text is accepted if at least one level can run it.
 pub(super) fn define(source: Source<'_>) -> Result<Definition, Fault> {
     let at_start = |message| Fault { line: 1, column: 1, message };
-    let text = match source {
-        Source::Usual => USUAL,
-        Source::Text(text, 1) => text,
+    let (text, version) = match source {
+        Source::Usual => (USUAL, 1),
+        Source::New(text) => (text, VERSION),
+        Source::Text(text, version @ 1..=VERSION) => (text, version),
         Source::Text(_, version) => {
             return Err(at_start(phrase!(
-                "there is no version {0} of SQL scripts; expected 1",
+                "there is no version {0} of SQL scripts; expected 1 or 2",
                 version
             )));
         }
@@ -34,12 +47,14 @@ pub(super) fn define(source: Source<'_>) -> Result<Definition, Fault> {
             )));
         }
     };
-    let [postgresql, mysql] =
-        [Database::PostgreSql, Database::MySql].map(|it| Script::read(text, it).map(Arc::new));
-    let starts: Starts = LEVELS.map(|(database, isolation)| {
-        let script = if database == Database::MySql { &mysql } else { &postgresql };
-        tried(script.clone()?, isolation)
-    });
+    let latest = starts_of(text, Edition::Second);
+    let differs = |start: &Result<Run, Refusal>| {
+        start.as_ref().is_ok_and(|it| it.script().edition() != Edition::First)
+    };
+    let starts = match version == 1 && latest.iter().any(differs) {
+        true => starts_of(text, Edition::First),
+        false => latest.clone(),
+    };
     if starts.iter().all(Result::is_err) {
         // The dialect that reads further is probably the one that the user meant.
         let refusals = starts.iter().filter_map(|start| start.as_ref().err());
@@ -55,16 +70,33 @@ pub(super) fn define(source: Source<'_>) -> Result<Definition, Fault> {
     Ok(Definition {
         names: connections.map(name).collect(),
         source: text.into(),
-        version: 1,
+        version,
         declarations: Arc::new(Declarations { scripted, ..Declarations::default() }),
-        ..Definition::new(&SHEET, Arc::new(Disk(Some(Arc::new(starts)))))
+        ..Definition::new(
+            &SHEET,
+            Arc::new(Disk(Some(Arc::new(Readings {
+                own: starts,
+                #[cfg(any(test, target_arch = "wasm32"))]
+                latest,
+            })))),
+        )
+    })
+}
+
+fn starts_of(text: &str, edition: Edition) -> Starts {
+    let read = |database| Script::read_as(text, database, edition).map(Arc::new);
+    let [postgresql, mysql] = [Database::PostgreSql, Database::MySql].map(read);
+    LEVELS.map(|(database, isolation)| {
+        let script = if database == Database::MySql { &mysql } else { &postgresql };
+        tried(script.clone()?, isolation)
     })
 }
 
 /// The start of a run. Some refusals depend on values, so this also runs the written order.
 fn tried(script: Arc<Script>, isolation: Isolation) -> Result<Run, Refusal> {
     let start = Run::new(Arc::clone(&script), isolation)?;
-    let likeliest = |run: Run, connection| Ok(run.step(connection)?.swap_remove(0));
+    let likeliest =
+        |run: Run, connection| Ok(run.step(connection, Latitude::Usual)?.swap_remove(0));
     script.written_order().try_fold(start.clone(), likeliest).map(|_| start)
 }
 

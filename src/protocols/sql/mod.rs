@@ -8,10 +8,10 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use consistency::Model;
-use sql::{Run, Serial, Server, row_text};
+use sql::{Latitude, Run, Serial, Server, row_text};
 use stdx::{Phrase, phrase};
 
-pub use self::definition::Starts;
+pub use self::definition::Readings;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub use self::sheet::LEVEL_NAMES;
 pub use self::sheet::{ID, LEVELS};
@@ -31,7 +31,7 @@ pub(crate) struct Sql;
 
 /// The script, as a definition brings it.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Disk(pub Option<Arc<Starts>>);
+pub(crate) struct Disk(pub Option<Arc<Readings>>);
 
 #[derive(Clone, Debug)]
 pub(crate) struct Node {
@@ -81,7 +81,7 @@ impl Protocol for Sql {
 
     fn boot(&self, context: &mut Context<'_, Self>, disk: Disk) -> Node {
         let start =
-            disk.0.as_ref().and_then(|starts| starts[context.setting(0) as usize].as_ref().ok());
+            disk.0.as_ref().and_then(|it| it.own[context.setting(0) as usize].as_ref().ok());
         Node {
             run: start.expect("a world refuses a level that cannot run its script").clone(),
             disk,
@@ -89,7 +89,7 @@ impl Protocol for Sql {
     }
 
     fn on_command(&self, context: &mut Context<'_, Self>, node: &mut Node, command: u8, _: NodeId) {
-        match node.run.step(command.into()) {
+        match node.run.step(command.into(), Latitude::Races) {
             Ok(runs) if runs.is_empty() => {
                 context.refuse(phrase!("connection {0} has no further statement", command + 1));
             }

@@ -79,7 +79,7 @@ pub fn find(source: Source<'_>) -> Result<Definition, Phrase> {
     static USUAL: OnceLock<Result<Definition, Phrase>> = OnceLock::new();
     let reference = match source {
         Source::Usual => BUILT_IN,
-        Source::Named(reference) | Source::Text(reference, _) => reference,
+        Source::Named(reference) | Source::Text(reference, _) | Source::New(reference) => reference,
     };
     if reference == BUILT_IN {
         return USUAL.get_or_init(|| load(BUILT_IN_FILE)).clone();

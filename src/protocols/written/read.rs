@@ -36,7 +36,7 @@ pub fn define(source: Source<'_>) -> Result<Definition, Fault> {
     static USUAL: OnceLock<Definition> = OnceLock::new();
     let at_start = |message: Phrase| Fault { line: 1, column: 1, message };
     match source {
-        Source::Text(text, VERSION) => read(text),
+        Source::Text(text, VERSION) | Source::New(text) => read(text),
         Source::Text(_, version) => Err(at_start(format!(
             "this protocol is written in version {version} of its language, and this playground reads \
              version {VERSION}: open it in a newer one"

@@ -10,8 +10,8 @@ use super::search::{Effect, Search};
 use crate::level::Isolation;
 use crate::limits::NAMING_WORK_MAX;
 use crate::run::Run;
-use crate::server::{Move, Server, scope_of};
-use crate::statement::{Action, Command, Data};
+use crate::server::{Move, Server};
+use crate::statement::{Action, Command};
 use crate::store::{TransactionId, Transactions, Version};
 use crate::value::Key;
 
@@ -52,14 +52,6 @@ struct Execution {
     is_read_uncommitted: bool,
 }
 
-fn table_of(data: &Data) -> Option<usize> {
-    match &data.action {
-        Action::Compute(_) => None,
-        Action::Scan(scan) => Some(scan.table),
-        Action::Insert(insert) => Some(insert.table),
-    }
-}
-
 impl Execution {
     /// The number of a row's committed versions that the statement has seen.
     fn seen(&self, search: &Search<'_>, versions: &[Version]) -> usize {
@@ -85,10 +77,8 @@ fn executions(run: &Run) -> BTreeMap<usize, Execution> {
     let (mut server, mut all) = (Server::clone(&run.start), BTreeMap::<usize, Execution>::new());
     for &made in run.steps().flat_map(|step| &step.moves) {
         let statement = made.statement();
-        let table = match (made, &run.script().statements[statement].command) {
-            (Move::Start(_), Command::Data(data)) => table_of(data),
-            _ => None,
-        };
+        let table =
+            run.script().statements[statement].table().filter(|_| matches!(made, Move::Start(_)));
         let (before, committed) =
             (table.map(|it| (it, server.store().versions(it))), server.store().committed());
         let is_read_uncommitted = run.script().database.is_mysql()
@@ -168,7 +158,7 @@ impl Dependencies {
         let (Command::Data(data), Some(reply)) = (&source.command, server.reply(statement)) else {
             return;
         };
-        let (table, scope) = (execution.table, scope_of(script, source, &variables));
+        let (table, scope) = (execution.table, server.scope(statement, &variables));
         let search = Search { data, table: &script.tables[table], scope };
         let rows = committed_versions(server, table);
         let seen = Vec::from_iter(rows.values().map(|versions| execution.seen(&search, versions)));

@@ -13,6 +13,7 @@ use stdx::{Phrase, phrase};
 
 use self::dependencies::{Dependencies, Dependency};
 use self::search::Effect;
+pub(crate) use self::search::Search;
 use crate::run::Run;
 use crate::wording::names;
 
@@ -52,7 +53,7 @@ impl Anomaly {
 }
 
 /// The anomaly of two dependencies that form a cycle. `missed` is a missed change.
-fn cycle(missed: &Dependency, other: &Dependency) -> Option<Anomaly> {
+fn cycle(missed: &Dependency, other: &Dependency, on_row: &[&Dependency]) -> Option<Anomaly> {
     if !other.is_seen {
         let is_mutual = (other.reader, other.writer) == (missed.writer, missed.reader);
         return is_mutual.then_some(Anomaly::WriteSkew);
@@ -61,8 +62,12 @@ fn cycle(missed: &Dependency, other: &Dependency) -> Option<Anomaly> {
         return None;
     }
     let is_used_by_write = other.is_write && !missed.is_write;
+    let is_reread = |it: &&Dependency| {
+        it.is_seen && !it.is_write && (missed.statement..other.statement).contains(&it.statement)
+    };
     let overwrites = is_used_by_write
         && missed.statement < other.statement
+        && !on_row.iter().any(is_reread)
         && other.effect == Effect::Changes
         && other.columns.iter().any(|it| missed.columns.contains(it));
     Some(match (missed.effect, other.effect) {
@@ -86,8 +91,9 @@ fn first_cycle(all: &[Dependency]) -> Option<(Anomaly, &Dependency, &Dependency)
     let cycles = all.iter().filter(|it| !it.is_seen).flat_map(|missed| {
         let Dependency { reader, writer, ref row, .. } = *missed;
         let elsewhere = [(reader, writer, true), (writer, reader, false)].map(|it| firsts.get(&it));
-        let others = by_row[&(reader, writer, row)].iter().chain(elsewhere.into_iter().flatten());
-        others.filter_map(move |&other| Some((cycle(missed, other)?, missed, other)))
+        let on_row = &by_row[&(reader, writer, row)];
+        let others = on_row.iter().chain(elsewhere.into_iter().flatten());
+        others.filter_map(move |&other| Some((cycle(missed, other, on_row)?, missed, other)))
     });
     cycles.min_by_key(|it| it.0)
 }
@@ -99,7 +105,22 @@ impl Run {
         let Dependencies { all, dirty_read } = Dependencies::of(self);
         let name = |statement| names(self.script(), &[self.server.connection_of(statement)]);
         let step = |statement| self.steps().take_while(|it| it.statement != statement).count() + 1;
-        let Some((anomaly, missed, other)) = first_cycle(&all) else {
+        let cycle = first_cycle(&all);
+        if let Some(lost) = self.server.lost_update()
+            && cycle.is_none_or(|it| it.0 != Anomaly::LostUpdate)
+        {
+            let table = &self.script().tables[self.script().statements[lost.write].table()?];
+            let sentence = phrase!(
+                "Lost update: {0} reads {1} in step {2}, another connection changes it, and {0} overwrites \
+                 that change in step {3}.",
+                name(lost.write),
+                Phrase::data(&table.columns[lost.column].name),
+                step(lost.read),
+                step(lost.write)
+            );
+            return Some((Anomaly::LostUpdate, sentence));
+        }
+        let Some((anomaly, missed, other)) = cycle else {
             let sentence = phrase!(
                 "Dirty read: in step {0}, {1} sees a change that is not committed.",
                 step(dirty_read?),

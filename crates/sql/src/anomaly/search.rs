@@ -22,7 +22,7 @@ pub(super) enum Effect {
 }
 
 /// A statement that looks for rows. An `INSERT` looks for those with its unique keys.
-pub(super) struct Search<'a> {
+pub(crate) struct Search<'a> {
     pub data: &'a Data,
     pub table: &'a Table,
     pub scope: Scope<'a>,
@@ -30,19 +30,22 @@ pub(super) struct Search<'a> {
 
 impl Search<'_> {
     pub fn matches(&self, version: &Version) -> bool {
+        !version.is_deleted && self.finds(&version.row)
+    }
+
+    pub fn finds(&self, row: &Row) -> bool {
         let has_key_of = |given: &Vec<Assignment>| {
             let Ok(new) = new_row(self.table, given, self.scope) else { return false };
             (0..self.table.indexes.len()).any(|index| {
                 let key = self.table.unique_key(index, &new);
-                key.is_some() && key == self.table.unique_key(index, &version.row)
+                key.is_some() && key == self.table.unique_key(index, row)
             })
         };
-        !version.is_deleted
-            && match &self.data.action {
-                Action::Scan(scan) => scan.accepts(&version.row, self.scope) == Ok(true),
-                Action::Insert(insert) => insert.rows.iter().any(has_key_of),
-                Action::Compute(_) => false,
-            }
+        match &self.data.action {
+            Action::Scan(scan) => scan.accepts(row, self.scope) == Ok(true),
+            Action::Insert(insert) => insert.rows.iter().any(has_key_of),
+            Action::Compute(_) => false,
+        }
     }
 
     /// The assignments that apply to every matching row.
@@ -69,7 +72,7 @@ impl Search<'_> {
     }
 
     /// `None` if the statement cannot tell the two versions apart.
-    pub fn effect(&self, old: Option<&Version>, new: &Version) -> Option<Effect> {
+    pub(super) fn effect(&self, old: Option<&Version>, new: &Version) -> Option<Effect> {
         match (old.filter(|it| self.matches(it)), self.matches(new)) {
             (Some(old), true) => {
                 (self.inputs(&old.row) != self.inputs(&new.row)).then_some(Effect::Changes)

@@ -127,6 +127,9 @@ impl InnoDb {
         while let Some(range) = search.plan.ranges.get(cursor.range) {
             let visit = match self.advance(search, range, &cursor.place)? {
                 Some(key) => {
+                    if let Some(next) = self.records(search.index_id()).newest(&key) {
+                        search.request.journal.before_lock(&next.row)?;
+                    }
                     let is_first = cursor.place == Place::Start;
                     cursor.place = Place::At(key.clone());
                     let visit =
@@ -271,6 +274,7 @@ impl InnoDb {
         if search.is_clustered() || search.plan.is_covering && search.locking.mode == Mode::Shared {
             return Ok(Some(entry));
         }
+        search.request.journal.before_lock(&entry)?;
         let index = IndexId { table: search.scan.table, index: 0 };
         let key = search.request.tables[index.table].key(0, &entry);
         let (claim, target) =

@@ -88,6 +88,7 @@ impl InnoDb {
                     .map_or(Phase::Starting, |proposed| Phase::Locking { proposed, existing }))
             }
             Phase::Locking { proposed, existing } => {
+                request.journal.before_lock(proposed)?;
                 let index = IndexId { table: insert.table, index: 0 };
                 let claim = Claim { owner, index, mode: Mode::Exclusive, extent: Extent::Record };
                 self.lock(claim, &Target::Record(existing.clone()), Contention::Wait)?;

@@ -16,7 +16,7 @@ use self::scan::Scanning;
 use crate::level::Isolation;
 use crate::lock::{Extent, Lock, LockStatus};
 use crate::plan::Plan;
-use crate::reply::{Failure, Reply, Stop};
+use crate::reply::{Failure, Reply, Stop, is_suspended};
 use crate::schema::{IndexId, Table};
 use crate::statement::{Contention, Insert, Mode, Scan};
 use crate::store::{Generated, Request, Store, Transaction, TransactionId, Transactions, Version};
@@ -151,22 +151,39 @@ impl InnoDb {
         let keeps_locks = is_partial && self.state(id).locks_gaps;
         for (index, key) in self.state(id).undo.split_off(savepoint).into_iter().rev() {
             if self.records(index).is_fresh(&key) {
-                let (removed, next) = (Target::Record(key.clone()), self.records(index).next(&key));
                 if keeps_locks {
-                    self.make_explicit(index, &removed);
+                    self.make_explicit(index, &Target::Record(key.clone()));
                 }
-                let inherits = |owner| {
-                    self.active.get(&owner).is_some_and(|it| it.locks_gaps || it.has_checked_key)
-                };
-                self.locks.merge_gap(index, (&removed, &next), inherits);
+                self.widen_gap(index, &key);
             }
             self.indexes[index.table][index.index].pop(&key);
         }
     }
 
+    /// Moves the locks of a record that is about to be removed to the gap that replaces it.
+    fn widen_gap(&mut self, index: IndexId, key: &Key) {
+        let (removed, next) = (Target::Record(key.clone()), self.records(index).next(key));
+        let inherits =
+            |owner| self.active.get(&owner).is_some_and(|it| it.locks_gaps || it.has_checked_key);
+        self.locks.merge_gap(index, (&removed, &next), inherits);
+    }
+
+    /// The deleted records of a table whose deletion every snapshot contains.
+    fn purgeable(&self, table: usize) -> impl Iterator<Item = (IndexId, &Key)> {
+        let is_obsolete = |version: &Version| {
+            let mut views = self.active.values().filter_map(|it| it.view).chain([self.committed]);
+            version.is_deleted && views.all(|view| view.contains(version.writer))
+        };
+        self.indexes[table].iter().enumerate().flat_map(move |(index, records)| {
+            let obsolete =
+                records.all().iter().filter(move |it| it.1.last().is_some_and(is_obsolete));
+            obsolete.map(move |(key, _)| (IndexId { table, index }, key))
+        })
+    }
+
     /// Ends a statement, unless it waits. A failed statement is undone, and its transaction goes on.
     fn conclude(&mut self, id: TransactionId, result: Result<Reply, Stop>) -> Result<Reply, Stop> {
-        if result != Err(Stop::Wait) {
+        if !is_suspended(&result) {
             if result.is_err() {
                 let savepoint = self.state(id).savepoint;
                 self.undo(id, savepoint, true);
@@ -264,6 +281,18 @@ impl Store for InnoDb {
 
     fn purge(&mut self, _: &[Table]) {
         self.indexes.iter_mut().flatten().for_each(Records::purge);
+    }
+
+    fn can_purge(&self, table: usize) -> bool {
+        self.purgeable(table).next().is_some()
+    }
+
+    fn purge_table(&mut self, table: usize) {
+        for (index, key) in Vec::from_iter(self.purgeable(table).map(|(id, key)| (id, key.clone())))
+        {
+            self.widen_gap(index, &key);
+            self.indexes[table][index.index].remove(&key);
+        }
     }
 
     fn locks(&self, tables: &[Table]) -> Vec<(TransactionId, Lock)> {

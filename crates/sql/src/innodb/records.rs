@@ -81,6 +81,10 @@ impl Records {
         }
     }
 
+    pub fn remove(&mut self, key: &Key) {
+        Arc::make_mut(&mut self.0).remove(key);
+    }
+
     pub fn purge(&mut self) {
         Arc::make_mut(&mut self.0).retain(|_, versions| {
             versions.drain(..versions.len() - 1);

@@ -8,7 +8,7 @@ use crate::reply::Stop;
 use crate::schema::{IndexId, Table};
 use crate::statement::{Assignment, Contention, Mode, assigned};
 use crate::store::{Request, Version};
-use crate::value::{Key, NOW, Row, Time, Value};
+use crate::value::{Key, Row, Time, Value};
 
 /// An insert, update or deletion, which may wait at any index.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -37,13 +37,15 @@ impl Change {
         old: &Row,
         assignments: &[Assignment],
     ) -> Result<Option<Change>, Stop> {
+        request.journal.note_update(old);
         let mut new = assigned(table, old, assignments, request.scope)?;
         if new[..] == old[..] {
             return Ok(None);
         }
         for (position, column) in table.columns.iter().enumerate() {
             if column.is_set_on_update && assignments.iter().all(|it| it.column != position) {
-                new[position] = Value::Time(Time { at: NOW, is_date: false });
+                let now = Value::Time(Time { at: request.scope.now, is_date: false });
+                new[position] = column.kind.convert(now, request.scope.database)?;
             }
         }
         table.check(&new, request.scope)?;
@@ -72,6 +74,12 @@ impl InnoDb {
                     }
                 }
                 (old, new) => {
+                    // A deletion has locked its clustered record already.
+                    if let Some(row) =
+                        new.as_ref().or(old.as_ref()).filter(|_| index.index > 0 || new.is_some())
+                    {
+                        request.journal.before_lock(row)?;
+                    }
                     if let Some(old) = old.as_ref().filter(|_| !change.is_old_deleted) {
                         let key = table.key(index.index, old);
                         self.lock_implicitly(claim, &Target::Record(key.clone()))?;

@@ -66,6 +66,7 @@ impl Postgres {
                 self.propose(request, insert, progress.finished).map(Phase::Checking)
             }
             Phase::Checking(row) => {
+                request.journal.before_lock(row)?;
                 for &index in arbiters {
                     if let Some(existing) =
                         self.find_duplicate(request, IndexId { table, index }, row)?
@@ -149,6 +150,7 @@ impl Postgres {
         let Some(assignments) = upsert.assignments.as_ref().filter(|_| applies) else {
             return Ok(Phase::Starting);
         };
+        request.journal.note_update(&old);
         let new = assigned(table, &old, assignments, scope)?;
         table.check(&new, scope)?;
         self.update_tuple(request, existing, new.into()).map(Phase::Updating)

@@ -15,10 +15,11 @@ use self::insert::Inserting;
 use self::row_locks::Wait;
 use self::scan::Scanning;
 use self::ssi::{Predicate, Ssi};
+use crate::choice::arrange;
 use crate::level::Isolation;
 use crate::lock::{Extent, Lock, LockMode, LockStatus};
 use crate::plan::Plan;
-use crate::reply::{Failure, Reply, Stop};
+use crate::reply::{Failure, Reply, Stop, is_suspended};
 use crate::schema::Table;
 use crate::statement::{Insert, Scan};
 use crate::store::{Generated, Request, Store, Transaction, TransactionId, Transactions, Version};
@@ -148,7 +149,7 @@ impl Store for Postgres {
     fn scan(&mut self, request: Request<'_>, scan: &Scan, plan: &Plan) -> Result<Reply, Stop> {
         let mut progress = self.enter(request.transaction).scanning.take().unwrap_or_default();
         let result = self.continue_scan(request, scan, plan, &mut progress);
-        if result == Err(Stop::Wait) {
+        if is_suspended(&result) {
             self.active.entry(request.transaction.id).or_default().scanning = Some(progress);
         }
         result
@@ -157,7 +158,7 @@ impl Store for Postgres {
     fn insert(&mut self, request: Request<'_>, insert: &Insert) -> Result<Reply, Stop> {
         let mut progress = self.enter(request.transaction).inserting.take().unwrap_or_default();
         let result = self.continue_insert(request, insert, &mut progress);
-        if result == Err(Stop::Wait) {
+        if is_suspended(&result) {
             self.active.entry(request.transaction.id).or_default().inserting = Some(progress);
         }
         result
@@ -192,6 +193,12 @@ impl Store for Postgres {
         for (heap, table) in self.heaps.iter_mut().zip(tables) {
             *heap = Arc::new(heap.vacuumed(table));
         }
+    }
+
+    fn rearrange(&mut self, table: usize, definition: &Table, arrangement: u8) {
+        let heap = self.heap_mut(table);
+        arrange(&mut heap.tuples, arrangement);
+        *heap = heap.vacuumed(definition);
     }
 
     fn locks(&self, tables: &[Table]) -> Vec<(TransactionId, Lock)> {

@@ -45,6 +45,9 @@ impl Postgres {
                 self.add_entries(request, indexing, &[])?;
                 progress.indexing = None;
             } else if let Some(mut pursuit) = progress.pursuit {
+                if request.data.locking().is_some() {
+                    request.journal.before_lock(&self.tuple(pursuit.tuple).row)?;
+                }
                 let result = self.process(request, scan, &mut pursuit, progress);
                 progress.pursuit = result.is_err().then_some(pursuit);
                 result?;
@@ -119,6 +122,9 @@ impl Postgres {
         });
         if plan.is_backward {
             entries.reverse();
+        }
+        if plan.is_bitmap {
+            entries.sort_by_key(|(_, position)| position);
         }
         entries.into_iter().map(|&(_, position)| position).collect()
     }
@@ -199,6 +205,7 @@ impl Postgres {
         match scan.verb {
             Verb::Select(_) => {}
             Verb::Update(_) => {
+                request.journal.note_update(&old);
                 progress.indexing = Some(self.update_tuple(request, pursuit.tuple, row.clone())?);
             }
             Verb::Delete => self.delete_tuple(request, pursuit.tuple)?,

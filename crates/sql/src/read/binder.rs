@@ -41,6 +41,8 @@ pub(super) struct Binder<'a> {
     pub bare_column: Option<Position>,
     pub earlier: &'a [(usize, Shape)],
     pub variables: Vec<Variable>,
+    /// The slots of the variables that hold a time.
+    pub time_slots: Vec<usize>,
 }
 
 pub(super) fn find_column(
@@ -102,6 +104,7 @@ impl<'a> Binder<'a> {
             bare_column: None,
             earlier: &[],
             variables: Vec::new(),
+            time_slots: Vec::new(),
         }
     }
 
@@ -134,17 +137,19 @@ impl<'a> Binder<'a> {
             .expression)
     }
 
-    pub(crate) fn constant_for(
+    /// The default of a column, which must be valid at the time of the setup.
+    pub(crate) fn default_for(
         &mut self,
         column: &Column,
         expression: &Expr,
-    ) -> Result<Value, Refusal> {
-        let value = self.value_for(column, expression)?.evaluate(Scope::new(self.database));
-        value.and_then(|value| column.kind.convert(value, self.database)).map_err(|stop| {
+    ) -> Result<Expression, Refusal> {
+        let convert = Operator::Convert(column.kind);
+        let default = Expression::Apply(convert, vec![self.value_for(column, expression)?]);
+        default.evaluate(Scope::new(self.database)).map(|_| default).map_err(|stop| {
             self.place(expression).refuse(match stop {
                 Stop::Fail(failure) => failure.description(),
                 Stop::Unmodelled(message) => message,
-                Stop::Wait => Phrase::default(),
+                Stop::Wait | Stop::Pause => Phrase::default(),
             })
         })
     }
@@ -340,6 +345,7 @@ impl<'a> Binder<'a> {
             ast::Value::Placeholder(name) => {
                 let (variable, kind) =
                     variables::resolve(name, self.earlier).map_err(|it| at.refuse(it))?;
+                self.time_slots.extend(kind.is_time().then_some(self.variables.len()));
                 self.variables.push(variable);
                 return Ok(Typed {
                     expression: Expression::Variable(self.variables.len() - 1),
@@ -397,7 +403,7 @@ impl<'a> Binder<'a> {
             _ if operand.literal_text().is_some() => 1,
             Type::Text { .. } => 2,
             Type::Integer { bits, .. } => 3 + bits,
-            Type::Decimal { .. } | Type::Timestamp => u8::MAX,
+            Type::Decimal { .. } | Type::Timestamp { .. } => u8::MAX,
             _ => 3,
         };
         let kind =

@@ -224,7 +224,7 @@ impl<'a> Reader<'a> {
                 return Err(at.refuse(phrase!("the column {0} is generated; leave it out", name)));
             }
             let value = match tokens.take("DEFAULT") {
-                true => Expression::Constant(definition.default.clone()),
+                true => definition.default.clone(),
                 false => binder.value_for(definition, &tokens.expression()?)?,
             };
             Ok(Assignment { column, value })

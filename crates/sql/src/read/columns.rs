@@ -16,7 +16,7 @@ pub(super) struct Definition {
     pub column: Column,
     pub position: Position,
     pub default: Option<Expr>,
-    pub collation: Option<Collation>,
+    pub collation: NamedCollation,
     pub checks: Vec<Expr>,
     /// The column's `PRIMARY KEY` (true) and `UNIQUE` (false), with the constraint's name.
     pub keys: Vec<(bool, Option<String>)>,
@@ -33,8 +33,14 @@ pub(super) fn definition(tokens: &mut Tokens) -> Result<Definition, Refusal> {
         (column.first_generated, column.is_nullable) = (Some(1), false);
         keys.extend(database.is_mysql().then_some((false, None)));
     }
-    let mut definition =
-        Definition { column, position, default: None, collation: None, checks: Vec::new(), keys };
+    let mut definition = Definition {
+        column,
+        position,
+        default: None,
+        collation: NamedCollation::default(),
+        checks: Vec::new(),
+        keys,
+    };
     while definition.constraint(tokens)?
         || definition.generation(tokens)?
         || definition.attribute(tokens)?
@@ -42,13 +48,25 @@ pub(super) fn definition(tokens: &mut Tokens) -> Result<Definition, Refusal> {
     Ok(definition)
 }
 
-/// Reads `CHARACTER SET` or `COLLATE`, if one follows. The inner error is for one that the model lacks.
-pub(super) fn collation(
-    tokens: &mut Tokens,
-) -> Result<Option<Result<Collation, Refusal>>, Refusal> {
+/// The collation of a table or a column. An error is for one that the model lacks.
+#[derive(Default)]
+pub(super) struct NamedCollation {
+    of_character_set: Option<Result<Collation, Refusal>>,
+    explicit: Option<Result<Collation, Refusal>>,
+}
+
+impl NamedCollation {
+    /// `COLLATE` decides, whether it stands before or after `CHARACTER SET`.
+    pub fn get(&self) -> Option<Result<Collation, Refusal>> {
+        self.explicit.clone().or(self.of_character_set.clone())
+    }
+}
+
+/// Reads `CHARACTER SET` or `COLLATE`. False if neither follows.
+pub(super) fn collation(tokens: &mut Tokens, named: &mut NamedCollation) -> Result<bool, Refusal> {
     let is_set = tokens.take_for(MySql, "CHARACTER SET")? || tokens.take_for(MySql, "CHARSET")?;
     if !is_set && !tokens.take("COLLATE") {
-        return Ok(None);
+        return Ok(false);
     }
     tokens.take("=");
     let (at, name) = (tokens.position(), tokens.setting()?);
@@ -57,9 +75,11 @@ pub(super) fn collation(
     } else {
         Collation::named(&name, tokens.database)
     };
-    Ok(Some(
+    let slot = if is_set { &mut named.of_character_set } else { &mut named.explicit };
+    *slot = Some(
         known.ok_or_else(|| at.refuse(phrase!("the order of texts in {0} is not modelled", name))),
-    ))
+    );
+    Ok(true)
 }
 
 pub(super) fn check(tokens: &mut Tokens) -> Result<Expr, Refusal> {
@@ -107,15 +127,16 @@ impl Definition {
             self.default = Some(tokens.operand()?);
         } else if tokens.take_for(MySql, "COMMENT")? {
             tokens.setting()?;
-        } else if self.column.kind == Type::Timestamp && tokens.take_for(MySql, "ON UPDATE")? {
+        } else if matches!(self.column.kind, Type::Timestamp { .. })
+            && tokens.take_for(MySql, "ON UPDATE")?
+        {
             if !tokens.sees("CURRENT_TIMESTAMP") && !tokens.sees("NOW") {
                 return Err(tokens.expected(stdx::Phrase::Plain("CURRENT_TIMESTAMP".to_owned())));
             }
             tokens.operand()?;
             self.column.is_set_on_update = true;
         } else {
-            let Some(collation) = collation(tokens)? else { return Ok(false) };
-            self.collation = Some(collation?);
+            return collation(tokens, &mut self.collation);
         }
         Ok(true)
     }

@@ -2,7 +2,7 @@
 
 use stdx::{Phrase, phrase};
 
-use super::split::Label;
+use super::attribution::Label;
 use crate::limits::CONNECTIONS_MAX;
 use crate::refusal::{Position, Refusal};
 use crate::script::Script;
@@ -50,6 +50,7 @@ pub(super) fn mark_steps(script: &mut Script) {
         let mut own =
             script.statements.iter_mut().filter(|it| it.connection == connection).peekable();
         while let Some(statement) = own.next() {
+            is_open |= statement.implies_begin;
             let is_certain = statement.guard.is_none();
             let is_quiet =
                 is_certain && !has_worked && !(is_open && is_mysql) && own.peek().is_some();

@@ -74,6 +74,12 @@ fn decimal(size: ExactNumberInfo, is_unsigned: bool, database: Database) -> Opti
     is_valid.then_some(Type::Decimal { size, is_unsigned })
 }
 
+/// The type of a column or of `NOW()` with this precision. MySQL's default has whole seconds.
+pub(super) fn timestamp(digits: Option<u64>, database: Database) -> Option<Type> {
+    let digits = digits.unwrap_or(if database.is_mysql() { 0 } else { 6 });
+    (digits <= 6).then_some(Type::Timestamp { digits: digits as u8 })
+}
+
 fn common(name: &DataType, database: Database) -> Option<Type> {
     use DataType::*;
     match *name {
@@ -86,13 +92,14 @@ fn common(name: &DataType, database: Database) -> Option<Type> {
         Text => text(None, false, database),
         Bool | Boolean => Some(if database.is_mysql() { integer(8, false) } else { Type::Boolean }),
         Date => Some(Type::Date),
-        Timestamp(_, TimezoneInfo::None) => Some(Type::Timestamp),
+        Timestamp(digits, TimezoneInfo::None) => timestamp(digits, database),
         _ => None,
     }
 }
 
 fn of_postgresql(name: &DataType) -> Option<Type> {
-    matches!(name, DataType::Timestamp(..)).then_some(Type::Timestamp)
+    let DataType::Timestamp(digits, _) = *name else { return None };
+    timestamp(digits, Database::PostgreSql)
 }
 
 fn of_mysql(name: &DataType) -> Option<Type> {
@@ -110,7 +117,7 @@ fn of_mysql(name: &DataType) -> Option<Type> {
         BigIntUnsigned(_) | Unsigned | UnsignedInteger => integer(64, true),
         DecimalUnsigned(size) | DecUnsigned(size) => decimal(size, true, Database::MySql)?,
         TinyText | MediumText | LongText => text(None, false, Database::MySql)?,
-        Datetime(_) => Type::Timestamp,
+        Datetime(digits) => timestamp(digits, Database::MySql)?,
         _ => return None,
     })
 }

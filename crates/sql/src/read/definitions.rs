@@ -1,12 +1,13 @@
 //! `CREATE TABLE`, `CREATE INDEX` and `ALTER TABLE … ADD`.
 
+use std::sync::OnceLock;
+
 use sqlparser::ast::Expr;
 use stdx::phrase;
 
 use super::binder::Binder;
-use super::columns::{self, Definition};
+use super::columns::{self, Definition, NamedCollation};
 use super::tokens::{Tokens, is_same_name};
-use crate::collation::Collation;
 use crate::level::Database::{self, MySql, PostgreSql};
 use crate::limits::{COLUMNS_MAX, INDEXES_MAX, TABLES_MAX};
 use crate::refusal::{Position, Refusal};
@@ -25,14 +26,20 @@ enum Constraint {
 }
 
 pub(super) fn find_table(tokens: &mut Tokens, tables: &[Table]) -> Result<usize, Refusal> {
-    let (at, name) = (tokens.position(), tokens.qualified_name()?);
+    let (at, (schema, name)) = (tokens.position(), tokens.qualified_name()?);
     if ["ignore", "low_priority"].contains(&name.to_ascii_lowercase().as_str())
         && tokens.database == MySql
     {
         return Err(at.refuse(phrase!("{0} is not modelled", name)));
     }
     let found = tables.iter().position(|table| is_same_name(&table.name, &name, tokens.database));
-    found.ok_or_else(|| {
+    let is_in_schema = |&table: &usize| {
+        schema.as_ref().is_none_or(|named| {
+            is_same_name(tables[table].schema.get_or_init(|| named.clone()), named, tokens.database)
+        })
+    };
+    found.filter(is_in_schema).ok_or_else(|| {
+        let name = schema.as_ref().map_or(name.clone(), |schema| format!("{schema}.{name}"));
         at.refuse(phrase!("there is no table {0}; put its CREATE TABLE first", name))
     })
 }
@@ -68,7 +75,8 @@ pub(super) fn define(tokens: &mut Tokens, tables: &mut Vec<Table>) -> Result<boo
 
 fn create_table(tokens: &mut Tokens, tables: &[Table]) -> Result<Table, Refusal> {
     tokens.take("IF NOT EXISTS");
-    let (at, name, database) = (tokens.position(), tokens.qualified_name()?, tokens.database);
+    let (at, (schema, name), database) =
+        (tokens.position(), tokens.qualified_name()?, tokens.database);
     if tables.iter().any(|table| is_same_name(&table.name, &name, database)) {
         return Err(at.refuse(phrase!("the table {0} is defined twice", name)));
     }
@@ -93,7 +101,9 @@ fn create_table(tokens: &mut Tokens, tables: &[Table]) -> Result<Table, Refusal>
         Ok(())
     })?;
     let options = options(tokens)?;
-    let mut table = Table { name, columns: Vec::new(), indexes: Vec::new(), checks: Vec::new() };
+    let schema = schema.map_or_else(OnceLock::new, OnceLock::from);
+    let mut table =
+        Table { name, schema, columns: Vec::new(), indexes: Vec::new(), checks: Vec::new() };
     for definition in definitions {
         let Definition { position, column: Column { name, .. }, .. } = &definition;
         if table.columns.iter().any(|other| is_same_name(&other.name, name, database)) {
@@ -132,12 +142,12 @@ fn completed(
     let mut column = definition.column;
     if let Type::Text { collation, .. } = &mut column.kind {
         *collation =
-            definition.collation.map(Ok).or(options.collation.clone()).unwrap_or(Ok(*collation))?;
+            definition.collation.get().or(options.collation.get()).unwrap_or(Ok(*collation))?;
     }
     column.first_generated = column.first_generated.map(|first| first.max(options.first_generated));
     if let Some(default) = &definition.default {
         column.default =
-            Binder::new(database, definition.position).constant_for(&column, default)?;
+            Binder::new(database, definition.position).default_for(&column, default)?;
     }
     Ok(column)
 }
@@ -145,7 +155,7 @@ fn completed(
 #[derive(Default)]
 struct Options {
     /// A collation that the model lacks matters only to a column of text.
-    collation: Option<Result<Collation, Refusal>>,
+    collation: NamedCollation,
     first_generated: i128,
 }
 
@@ -162,9 +172,7 @@ fn options(tokens: &mut Tokens) -> Result<Options, Refusal> {
         } else if tokens.take_for(MySql, "COMMENT")? || tokens.take_for(MySql, "ROW_FORMAT")? {
             tokens.take("=");
             tokens.setting()?;
-        } else if let Some(collation) = columns::collation(tokens)? {
-            options.collation = Some(collation);
-        } else {
+        } else if !columns::collation(tokens, &mut options.collation)? {
             return Ok(options);
         }
     }

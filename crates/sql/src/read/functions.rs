@@ -6,12 +6,13 @@ use sqlparser::ast::{self, Expr, FunctionArg, FunctionArgExpr, FunctionArguments
 use stdx::phrase;
 
 use super::binder::{Binder, Typed};
+use super::data_types;
 use crate::collation::Collation;
 use crate::expression::{Arithmetic, Expression, Operator};
 use crate::refusal::{Position, Refusal};
 use crate::statement::{Aggregate, Function};
 use crate::types::Type;
-use crate::value::{NOW, Time, Value};
+use crate::value::Value;
 
 /// The arguments of a plain call, with `None` for `*`.
 fn arguments(call: &ast::Function) -> Option<Vec<Option<&Expr>>> {
@@ -101,12 +102,19 @@ impl Binder<'_> {
         at: Position,
     ) -> Result<Option<Typed>, Refusal> {
         let is_mysql = self.database.is_mysql();
-        let time = |time, kind| Typed::constant(Value::Time(time), kind, at);
+        let now = |digits, kind| Typed { expression: Expression::Now { digits }, kind, at };
         Ok(Some(match (name, arguments) {
             ("NOW" | "CURRENT_TIMESTAMP" | "LOCALTIMESTAMP", [] | [Expr::Value(_)]) => {
-                time(Time { at: NOW, is_date: false }, Type::Timestamp)
+                let digits = arguments.first().map(|it| it.to_string().parse().unwrap_or(u64::MAX));
+                match data_types::timestamp(digits, self.database) {
+                    Some(kind @ Type::Timestamp { digits }) => now(digits, kind),
+                    _ => return Ok(None),
+                }
             }
-            ("CURRENT_DATE" | "CURDATE", []) => time(Time::date(NOW.date()), Type::Date),
+            ("CURRENT_DATE" | "CURDATE", []) => {
+                let time = now(6, Type::TIMESTAMP);
+                Typed::apply(Operator::Convert(Type::Date), vec![time], Type::Date, at)
+            }
             ("DATE_ADD" | "DATE_SUB", [time, interval]) if is_mysql => {
                 self.shifted(time, interval, name == "DATE_SUB")?
             }

@@ -1,4 +1,4 @@
-//! The marks around pasted statements: labels of connections, prompts, and the output of clients.
+//! The marks around pasted statements: labels of connections, and prompts.
 //!
 //! Each function takes the rest of a line, and counts in characters.
 
@@ -28,7 +28,8 @@ const KINDS: [&str; 21] = [
 ];
 
 /// The words that may come before a label in a comment.
-const LEADS: [&str; 9] = ["now ", "then ", "switch ", "back ", "in ", "on ", "to ", "回到", "在"];
+const LEADS: [&str; 10] =
+    ["now ", "then ", "switch ", "back ", "in ", "on ", "to ", "the ", "回到", "在"];
 
 /// The words that may follow a label in a comment.
 const TAILS: [&str; 4] = ["again", "continues", "continued", "继续"];
@@ -71,31 +72,31 @@ const VERBS: [&str; 24] = [
     "with",
 ];
 
-/// The beginnings of lines that `mysql` and `psql` print.
-const OUTPUT: [&str; 15] = [
-    "+-",
-    "|",
-    "***",
-    "```",
-    "Query OK",
-    "Empty set",
-    "Rows matched:",
-    "Records:",
-    "Database changed",
-    "Table:",
-    "ERROR",
-    "DETAIL:",
-    "HINT:",
-    "CONTEXT:",
-    "WARNING:",
-];
-
 /// A connection that a comment names.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Mention {
     pub name: String,
     /// True for a label, such as "T2" or "T2 runs:". False for a remark, such as "T2 waits".
     pub is_alone: bool,
+    /// The name as the comment has it.
+    pub written: String,
+    /// The text after the name.
+    pub rest: String,
+}
+
+impl Mention {
+    /// True for `T1` or `s2`, which can also be a moment or a table.
+    pub fn is_abbreviated(&self) -> bool {
+        self.written.get(1..).is_some_and(|it| it.starts_with(char::is_numeric))
+    }
+}
+
+/// The name before a statement.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Prefix {
+    pub name: String,
+    /// True for `T1` or `Session A`, which can only be a connection. False for `alice` or `Hibernate`.
+    pub is_numbered: bool,
 }
 
 pub(super) fn first_word(text: &str) -> String {
@@ -137,8 +138,8 @@ fn numbered(text: &str) -> Option<(String, &str)> {
 pub(super) fn mention(comment: &str) -> Option<Mention> {
     let mut text = comment.trim_start_matches(|it: char| !it.is_alphanumeric());
     // Skips "Step 3:".
-    if let Some((_, rest)) = text.split_once(':').filter(|_| first_word(text) == "step") {
-        text = rest.trim_start();
+    if first_word(text) == "step" {
+        text = text["step".len()..].trim_start_matches(|it: char| !it.is_alphabetic());
     }
     for lead in LEADS {
         if text.get(..lead.len()).is_some_and(|start| start.eq_ignore_ascii_case(lead)) {
@@ -147,11 +148,12 @@ pub(super) fn mention(comment: &str) -> Option<Mention> {
     }
     let lower = text.to_ascii_lowercase();
     let (name, rest) = numbered(&lower).or_else(|| counted(&lower))?;
+    let written = text[..text.len() - rest.len()].to_owned();
     let rest = TAILS.iter().fold(rest.trim_start(), |rest, tail| rest.trim_start_matches(tail));
     let is_caption =
         rest.trim_end().strip_suffix(':').is_some_and(|it| CAPTIONS.contains(&it.trim()));
     let is_alone = is_caption || !rest.trim_start().starts_with(char::is_alphanumeric);
-    Some(Mention { name, is_alone })
+    Some(Mention { name, is_alone, written, rest: rest.to_owned() })
 }
 
 /// Reads `second session` as `T2`, and returns the rest.
@@ -175,13 +177,25 @@ pub(super) fn all_mentions(comment: &str) -> Vec<String> {
     comment.char_indices().filter_map(named).collect()
 }
 
-/// The connection on a line such as `session A`, which is neither a comment nor a label with a colon.
-pub(super) fn bare_heading(line: &str) -> Option<String> {
-    numbered(line.trim()).filter(|(_, rest)| rest.is_empty()).map(|(name, _)| name)
+/// The words of a heading that names a connection such as `T1` or `A`.
+pub(super) fn heading_for(name: &str) -> String {
+    if name.len() == 1 { format!("Session {name}") } else { name.to_owned() }
+}
+
+/// True for a line such as `session A` or `Session 1 (blocks):`, which is no comment.
+pub(super) fn is_bare_heading(line: &str) -> bool {
+    let is_caption =
+        line.trim_end().ends_with(':') && mention(line).is_some_and(|it| it.rest.trim() == ":");
+    let is_plain = line.trim_start().starts_with(char::is_alphabetic);
+    is_caption && is_plain
+        || numbered(line.trim()).is_some_and(|(_, rest)| {
+            let rest = rest.trim().trim_end_matches(':').trim_end();
+            rest.is_empty() || rest.starts_with('(') && rest.ends_with(')') && !rest.contains(';')
+        })
 }
 
 /// The name and the length of `T1:` or `alice>` at the start of a line.
-pub(super) fn prefix(line: &str) -> Option<(String, usize)> {
+pub(super) fn prefix(line: &str) -> Option<(Prefix, usize)> {
     let text = line.trim_start();
     let (name, rest, is_known) = match numbered(text) {
         Some((name, rest)) => (name, rest, true),
@@ -194,7 +208,9 @@ pub(super) fn prefix(line: &str) -> Option<(String, usize)> {
         rest.trim_start().strip_prefix([':', '>']).filter(|it| !it.starts_with([':', '=']))?;
     let is_client = ["mysql", "statement", ""].contains(&name.to_ascii_lowercase().as_str());
     let is_label = is_known || !is_client && (starts_statement(rest) || prompt(rest).is_some());
-    is_label.then(|| (name, line.chars().count() - rest.chars().count()))
+    is_label.then(|| {
+        (Prefix { name, is_numbered: is_known }, line.chars().count() - rest.chars().count())
+    })
 }
 
 /// True for a remark such as `(blocks)` after a statement.
@@ -248,20 +264,4 @@ pub(super) fn frame(line: &str) -> Option<usize> {
             && before.split_whitespace().count() == 1
             && !before.contains([':', '>', '-']);
     is_frame.then(|| before.chars().count())
-}
-
-/// True for a line between statements that a client has printed. After a prompt, that is any line which
-/// is no statement.
-pub(super) fn is_output(line: &str, follows_prompt: bool) -> bool {
-    let text = line.trim();
-    if OUTPUT.iter().any(|start| text.starts_with(start)) || text.contains(" in set (") {
-        return true;
-    }
-    let is_tag_word = |word: &str| {
-        word.parse::<u32>().is_ok() || ["TABLE", "INDEX", "TRANSACTION"].contains(&word)
-    };
-    let is_tag = !text.contains(|it: char| it.is_lowercase() || it == ';')
-        && text.split_whitespace().skip(1).all(is_tag_word);
-    let is_comment = ["--", "#", "/*"].iter().any(|start| text.starts_with(start));
-    follows_prompt && !is_comment && (is_tag || !starts_statement(text) && !text.ends_with(';'))
 }

@@ -1,5 +1,6 @@
 //! Reads pasted text into a [`Script`].
 
+mod attribution;
 mod binder;
 mod clauses;
 mod columns;
@@ -9,19 +10,23 @@ mod data_types;
 mod definitions;
 mod functions;
 mod labels;
+mod meaning;
 mod operators;
+mod remarks;
 mod select;
 mod split;
 mod tokens;
+mod transcripts;
 mod unmodelled;
 mod variables;
 mod writes;
 
 use stdx::phrase;
 
+use self::attribution::Label;
 use self::binder::Binder;
 use self::clauses::Reader;
-use self::split::{Label, Piece};
+use self::split::Piece;
 use self::tokens::Tokens;
 use self::variables::Shape;
 use crate::level::Database;
@@ -30,12 +35,11 @@ use crate::limits::{
 };
 use crate::refusal::{Position, Refusal};
 use crate::schema::Table;
-use crate::script::{Script, Statement};
+use crate::script::{Edition, Script, Statement};
 use crate::statement::{Action, Command, Control, Modes};
 
 /// Statements that come with dumps and transcripts, and change no result.
-const PREAMBLE: [&str; 10] = [
-    "USE",
+const PREAMBLE: [&str; 9] = [
     "SHOW",
     "DESC",
     "DESCRIBE",
@@ -47,7 +51,7 @@ const PREAMBLE: [&str; 10] = [
     "DROP DATABASE",
 ];
 
-pub(crate) fn script(text: &str, database: Database) -> Result<Script, Refusal> {
+pub(crate) fn script(text: &str, database: Database, edition: Edition) -> Result<Script, Refusal> {
     if text.chars().count() > CHARACTERS_MAX {
         return Err(
             Position::START.refuse(phrase!("a script has at most {0} characters", CHARACTERS_MAX))
@@ -60,6 +64,8 @@ pub(crate) fn script(text: &str, database: Database) -> Result<Script, Refusal> 
         setup: Vec::new(),
         statements: Vec::new(),
         connections: Vec::new(),
+        timing: None,
+        edition: Edition::First,
     };
     let mut earlier = vec![Vec::new(); CONNECTIONS_MAX];
     let mut rows = 0;
@@ -106,6 +112,7 @@ pub(crate) fn script(text: &str, database: Database) -> Result<Script, Refusal> 
         )));
     }
     connections::sort(&mut script);
+    meaning::complete(&mut script, edition)?;
     connections::mark_steps(&mut script);
     Ok(script)
 }
@@ -115,16 +122,35 @@ type Others = Vec<(Option<Label>, Tokens)>;
 
 /// Reads all definitions first, because an index may be created after its table's rows.
 fn definitions(pieces: Vec<Piece>, database: Database) -> Result<(Vec<Table>, Others), Refusal> {
-    if let Some(excess) =
-        pieces.iter().filter(|piece| piece.label.is_none()).nth(SETUP_STATEMENTS_MAX)
-    {
+    // The checks of the labels compare statements with each other, so their number is bounded first.
+    if let Some(excess) = pieces.get(SETUP_STATEMENTS_MAX + 2 * STATEMENTS_MAX) {
+        let message = phrase!(
+            "a script has at most {0} labelled statements, and {1} without a label",
+            STATEMENTS_MAX,
+            SETUP_STATEMENTS_MAX
+        );
+        return Err(excess.position.refuse(message));
+    }
+    let pieces = Vec::from_iter(attribution::labels(&pieces)?.into_iter().zip(pieces));
+    if let Some((_, excess)) = pieces.iter().filter(|it| it.0.is_none()).nth(SETUP_STATEMENTS_MAX) {
         let message =
             phrase!("a script has at most {0} statements without a label", SETUP_STATEMENTS_MAX);
         return Err(excess.position.refuse(message));
     }
     let (mut tables, mut others, mut has_begun) = (Vec::new(), Others::new(), false);
-    for piece in pieces {
+    let mut schemas = Vec::<(Option<Label>, String)>::new();
+    for (label, piece) in pieces {
+        if piece.is_versioned {
+            check_versioned(&piece, label.is_some())?;
+            continue;
+        }
         let mut tokens = Tokens::new(&piece, database)?;
+        if tokens.take("USE") {
+            schemas.push((label, tokens.name()?));
+            continue;
+        }
+        let selected = schemas.iter().rfind(|it| it.0 == label || it.0.is_none());
+        tokens.schema = selected.map(|it| it.1.clone());
         if PREAMBLE.iter().any(|words| tokens.sees(words))
             || is_harmless_drop(&mut tokens, &tables)?
         {
@@ -136,14 +162,24 @@ fn definitions(pieces: Vec<Piece>, database: Database) -> Result<(Vec<Table>, Ot
             return Err(tokens.start.refuse(message));
         }
         if !definitions::define(&mut tokens, &mut tables)? {
-            has_begun |= piece.label.is_some();
-            others.push((piece.label, tokens));
+            has_begun |= label.is_some();
+            others.push((label, tokens));
         }
     }
     if database.is_mysql() {
         tables.iter_mut().for_each(definitions::cluster);
     }
     Ok((tables, others))
+}
+
+/// A dump wraps statements in `/*! … */`. Those that only prepare its own connection change no result.
+fn check_versioned(piece: &Piece, has_label: bool) -> Result<(), Refusal> {
+    let sql = piece.sql.to_ascii_uppercase();
+    let is_setting = piece.verb() == "set" && !sql.contains("GLOBAL") && !sql.contains("PERSIST");
+    match !has_label && (is_setting || piece.verb() == "alter" && sql.contains("ABLE KEYS")) {
+        true => Ok(()),
+        false => Err(piece.position.refuse(split::executed_comment())),
+    }
 }
 
 /// True for `DROP TABLE` before the table's definition.
@@ -194,8 +230,12 @@ fn statement(
         command,
         guard,
         variables: binder.variables,
+        time_slots: binder.time_slots,
         stores_row: !shape.into.is_empty(),
         is_step: true,
+        implies_begin: false,
+        search: 0,
+        blind: Vec::new(),
     };
     Ok((statement, shape))
 }

@@ -129,8 +129,8 @@ impl Binder<'_> {
         let keeps_date =
             self.database.is_mysql() && time.kind == Type::Date && seconds % 86_400 == 0;
         let operator = Operator::AddSeconds(if is_back { -seconds } else { seconds });
-        let sum = self.test(operator, vec![self.coerce(time, Type::Timestamp)?]);
-        let kind = if keeps_date { Type::Date } else { Type::Timestamp };
+        let sum = self.test(operator, vec![self.coerce(time, Type::TIMESTAMP)?]);
+        let kind = if keeps_date { Type::Date } else { Type::TIMESTAMP };
         Ok(Typed { kind, ..self.test(Operator::Convert(kind), vec![sum]) })
     }
 

@@ -1,33 +1,56 @@
-//! Splits pasted text into statements, and finds the connection of each.
+//! Splits pasted text into statements, and collects the labels and notes around each.
 //!
 //! Labels, prompts and comments become blanks, so that each character of a statement keeps its position.
 
-use stdx::phrase;
+use stdx::{Phrase, phrase};
 
-use super::labels::{self, Mention};
+use super::labels::{self, Prefix};
+use super::transcripts::{self, Output};
 use crate::level::Database;
 use crate::refusal::{Position, Refusal};
 
 /// The characters in which a label or a remark after a semicolon is looked for.
 const LOOKAHEAD: usize = 60;
+/// The comments that are kept for each statement of a line. Without a bound, a long line would copy them all.
+const TRAILING_MAX: usize = 8;
 
 /// The text of one statement.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Piece {
     pub position: Position,
     pub sql: String,
-    pub label: Option<Label>,
-    is_prefixed: bool,
-    /// The comment above may be meant as a heading.
-    doubt: Option<Refusal>,
+    pub prefix: Option<Prefix>,
+    /// The letters and digits of the prompt before the statement.
+    pub prompt: Option<String>,
+    /// The notes on lines of their own since the previous statement.
+    pub above: Vec<Note>,
+    /// The comments on the statement's last line.
+    pub trailing: Vec<Note>,
+    /// True for the content of MySQL's `/*! … */`.
+    pub is_versioned: bool,
+    /// The width of the blanks at the start of the statement's first line.
+    pub indent: usize,
     last_line: u32,
 }
 
+/// A comment, or a line that is neither SQL nor a client's output.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) enum Label {
-    Named(String),
-    /// Hermitage's `-- either`.
-    Any,
+pub(super) struct Note {
+    pub position: Position,
+    pub text: String,
+}
+
+impl Piece {
+    /// The first word, in lower case.
+    pub fn verb(&self) -> String {
+        labels::first_word(&self.sql)
+    }
+}
+
+pub(super) fn executed_comment() -> Phrase {
+    phrase!(
+        "MySQL executes this comment, and the model does not; write its content as ordinary SQL"
+    )
 }
 
 /// A quotation or a block comment that has not ended.
@@ -46,11 +69,12 @@ struct Splitter {
     comment: String,
     depth: usize,
     /// The label before the statements of this line.
-    prefix: Option<String>,
-    /// The label on a line of its own, which holds until the next one.
-    heading: Option<String>,
-    /// For the next statement, unless that has a label of its own.
-    doubt: Option<Refusal>,
+    prefix: Option<Prefix>,
+    prompt: Option<String>,
+    /// The notes since the last character of a statement.
+    notes: Vec<Note>,
+    output: Output,
+    indent: usize,
     follows_prompt: bool,
     /// True inside the output of `SHOW CREATE TABLE`, which has no semicolon.
     is_framed: bool,
@@ -58,8 +82,10 @@ struct Splitter {
 
 pub(super) fn split(text: &str, database: Database) -> Result<Vec<Piece>, Refusal> {
     let mut splitter = Splitter { is_mysql: database.is_mysql(), ..Splitter::default() };
-    for (line, number) in text.replace("\r\n", "\n").split(['\n', '\r']).zip(1..) {
-        splitter.line(line, number)?;
+    let text = text.replace("\r\n", "\n");
+    let lines = Vec::from_iter(text.split(['\n', '\r']));
+    for (index, line) in lines.iter().enumerate() {
+        splitter.line(line, index as u32 + 1, &lines[index + 1..])?;
     }
     match splitter.open {
         Some((Open::Comment, at)) => {
@@ -70,11 +96,7 @@ pub(super) fn split(text: &str, database: Database) -> Result<Vec<Piece>, Refusa
         }
         None => {
             splitter.finish();
-            splitter
-                .pieces
-                .iter()
-                .find_map(|piece| piece.doubt.clone())
-                .map_or(Ok(splitter.pieces), Err)
+            Ok(splitter.pieces)
         }
     }
 }
@@ -103,12 +125,18 @@ fn opens_comment(line: &[char], column: usize) -> bool {
 }
 
 impl Splitter {
-    fn line(&mut self, line: &str, number: u32) -> Result<(), Refusal> {
+    fn line(&mut self, line: &str, number: u32, later: &[&str]) -> Result<(), Refusal> {
         let characters = Vec::from_iter(line.chars());
-        self.prefix = None;
+        (self.prefix, self.prompt) = (None, None);
+        let blanks = line.chars().take_while(|it| it.is_whitespace());
+        self.indent = blanks.map(|it| if it == '\t' { 4 } else { 1 }).sum();
         let mut column = match self.open {
             Some(_) => 0,
-            None => self.margin(&characters.iter().copied().map(narrowed).collect::<String>()),
+            None => self.margin(
+                &characters.iter().copied().map(narrowed).collect::<String>(),
+                number,
+                later,
+            ),
         };
         self.blank(column);
         while column < characters.len() {
@@ -121,7 +149,7 @@ impl Splitter {
                     return Err(start
                         .refuse(phrase!("this comment contains another /*; expected */ first")));
                 }
-                Some((Open::Comment, start)) => self.commented(&characters[column..], start.line),
+                Some((Open::Comment, start)) => self.commented(&characters[column..], start),
                 None => self.plain(&characters[column..], at)?,
             };
         }
@@ -136,42 +164,79 @@ impl Splitter {
     }
 
     /// Handles the start of a line, and returns the number of characters that are no SQL.
-    fn margin(&mut self, line: &str) -> usize {
+    fn margin(&mut self, line: &str, number: u32, later: &[&str]) -> usize {
+        let (at, whole) = (Position { line: number, column: 1 }, line.chars().count());
+        let output = std::mem::take(&mut self.output);
         if let Some(length) = labels::frame(line) {
             self.finish();
             self.is_framed = true;
             return length;
         }
-        if let Some(name) = labels::bare_heading(line).filter(|_| self.pending.is_none()) {
-            (self.heading, self.doubt) = (Some(name), None);
-            return line.chars().count();
-        }
-        let (name, mut length) =
-            labels::prefix(line).map_or((None, 0), |(name, it)| (Some(name), it));
+        let (prefix, mut length) =
+            labels::prefix(line).map_or((None, 0), |(it, length)| (Some(it), length));
         let rest: String = line.chars().skip(length).collect();
         let prompt =
             labels::prompt(&rest).filter(|it| !it.is_continuation || self.pending.is_some());
-        length += prompt.map_or(0, |prompt| prompt.length);
-        if name.is_some()
-            || prompt.is_some_and(|it| !it.is_continuation)
-            || self.lacks_semicolon(line)
+        if prefix.is_none() && prompt.is_none() && self.pending.is_none() && !line.trim().is_empty()
         {
+            let is_comment =
+                ["--", "#", "/*", "//"].iter().any(|start| line.trim().starts_with(start));
+            let kind =
+                output.after(line, later).filter(|_| !is_comment || output == Output::Aligned);
+            if kind.is_some() || self.follows_prompt && self.is_tag(line) {
+                self.output = kind.unwrap_or_default();
+                return whole;
+            }
+            let is_sql =
+                is_comment || labels::starts_statement(line) || line.trim_end().ends_with(';');
+            if self.follows_prompt && !is_sql || line.trim().starts_with("```") {
+                self.notes.push(Note { position: at, text: line.to_owned() });
+                return whole;
+            }
+            self.follows_prompt &= is_comment;
+        }
+        if labels::is_bare_heading(line) && (prefix.is_some() || self.is_complete(later)) {
+            self.finish();
+            self.notes.push(Note { position: at, text: line.to_owned() });
+            return whole;
+        }
+        let starts = prompt.filter(|it| !it.is_continuation);
+        if prefix.is_some() || starts.is_some() || self.lacks_semicolon(line) {
             self.finish();
         }
-        if name.is_some() || prompt.is_some() {
+        if prefix.is_some() || prompt.is_some() {
             self.follows_prompt = prompt.is_some();
-        } else if self.pending.is_none() && !line.trim().is_empty() {
-            if labels::is_output(line, self.follows_prompt) {
-                return line.chars().count();
-            }
-            self.follows_prompt &= !labels::starts_statement(line);
         }
-        match rest.trim().is_empty() {
-            true if name.is_some() => (self.heading, self.doubt) = (name, None),
-            true => {}
-            false => self.prefix = name,
+        self.prompt = starts
+            .map(|it| rest.chars().take(it.length).filter(|it| it.is_alphanumeric()).collect());
+        self.prompt.take_if(|it| it.is_empty());
+        length += prompt.map_or(0, |prompt| prompt.length);
+        match prefix {
+            // `T1> ` or `T1: -- waits` is a heading.
+            Some(Prefix { name, is_numbered: true })
+                if rest.trim().is_empty() || rest.trim().starts_with("--") =>
+            {
+                self.notes.push(Note { position: at, text: labels::heading_for(&name) });
+            }
+            prefix => self.prefix = prefix,
         }
         length
+    }
+
+    fn is_tag(&self, line: &str) -> bool {
+        self.notes.is_empty()
+            && self.pieces.last().is_some_and(|it| transcripts::is_tag(line, &it.verb()))
+    }
+
+    /// True between statements, and after a statement without a semicolon if `later` begins the next one.
+    fn is_complete(&self, later: &[&str]) -> bool {
+        self.pending.as_ref().is_none_or(|piece| {
+            let last =
+                piece.sql.split_whitespace().next_back().unwrap_or_default().to_ascii_lowercase();
+            let next = later.iter().find(|it| !it.trim().is_empty());
+            !["from", "update", "into", "table", "as"].contains(&&*last)
+                && next.is_some_and(|it| self.lacks_semicolon(it))
+        })
     }
 
     /// True if this line begins a statement although the previous one has no semicolon.
@@ -193,18 +258,32 @@ impl Splitter {
     /// Reads outside quotations and comments. Returns the number of characters used.
     fn plain(&mut self, rest: &[char], at: Position) -> Result<usize, Refusal> {
         let ahead = |offset: usize| rest.get(offset).map_or(' ', |&it| straightened(it));
-        // In MySQL, `1--1` is a subtraction.
-        let is_minus = self.is_mysql && self.pending.is_some() && ahead(2).is_ascii_digit();
+        // In MySQL, `1--1` and `a--b` are subtractions.
+        let is_operand = ahead(2).is_ascii_alphabetic() || "(@:".contains(ahead(2));
+        let is_minus = self.pending.as_ref().filter(|_| self.is_mysql).is_some_and(|piece| {
+            let follows_operand = !piece.sql.ends_with([' ', '\t', '\n', ',']);
+            piece.last_line == at.line
+                && (ahead(2).is_ascii_digit() || is_operand && follows_operand)
+        });
         match (ahead(0), ahead(1)) {
             ('-', '-') if is_minus => self.push('-', at),
+            // Within a statement of PostgreSQL, this is an operator.
+            ('#', _) if !self.is_mysql && self.pending.is_some() => self.push('#', at),
+            ('#', _)
+                if self.pending.as_ref().is_some_and(|it| it.last_line == at.line)
+                    && rest.contains(&';') =>
+            {
+                return Err(at.refuse(phrase!(
+                    "MySQL takes the rest of this line as a comment, with its semicolon; put the semicolon \
+                     before the #"
+                )));
+            }
             ('-', '-') | ('#', _) | ('/', '/') => {
-                self.note(&rest.iter().copied().map(narrowed).collect::<String>(), at.line);
+                self.note(rest.iter().copied().map(narrowed).collect(), at);
                 return Ok(rest.len());
             }
             ('/', '*') if self.is_mysql && self.pending.is_some() && "+!".contains(ahead(2)) => {
-                return Err(at.refuse(phrase!(
-                    "MySQL executes this comment, and the model does not; remove it"
-                )));
+                return Err(at.refuse(executed_comment()));
             }
             ('/', '*') => {
                 self.open = Some((Open::Comment, at));
@@ -244,8 +323,8 @@ impl Splitter {
     /// Reads the second label of `T1: BEGIN; T2: BEGIN;`, and returns its length.
     fn further_label(&mut self, rest: &[char]) -> usize {
         let ahead = String::from_iter(rest.iter().take(LOOKAHEAD).copied().map(narrowed));
-        let Some((name, length)) = labels::prefix(&ahead) else { return 0 };
-        self.prefix = Some(name);
+        let Some((prefix, length)) = labels::prefix(&ahead) else { return 0 };
+        self.prefix = Some(prefix);
         length
     }
 
@@ -264,63 +343,51 @@ impl Splitter {
         1
     }
 
-    fn commented(&mut self, rest: &[char], line: u32) -> usize {
+    fn commented(&mut self, rest: &[char], start: Position) -> usize {
         if !rest.starts_with(&['*', '/']) {
             self.comment.push(narrowed(rest[0]));
             return self.blank(1);
         }
         let comment = std::mem::take(&mut self.comment);
         self.open = None;
-        self.note(&comment, line);
+        match comment
+            .strip_prefix('!')
+            .filter(|it| self.is_mysql || it.starts_with(char::is_numeric))
+        {
+            Some(content) => {
+                let sql = content.trim_start_matches(char::is_numeric).to_owned();
+                let piece = Piece { sql, is_versioned: true, ..self.new_piece(start) };
+                self.pieces.push(piece);
+            }
+            None => self.note(comment, start),
+        }
         self.blank(2)
     }
 
-    /// A comment labels the statements before it on its line. On a line of its own, it is a heading.
-    fn note(&mut self, comment: &str, line: u32) {
-        let mention = labels::mention(comment);
-        let is_any = labels::first_word(comment.trim_start_matches('-')) == "either";
-        let has_heading = self.heading.is_some();
-        // Under "Session 1", `t2` is a moment in time. Under "Session A", so is `T2`.
-        let words = comment.trim_start_matches(|it: char| !it.is_alphanumeric());
-        let is_moment = self.heading.as_ref().is_some_and(|heading| {
-            let is_numbered = words.get(1..).is_some_and(|it| it.starts_with(char::is_numeric));
-            is_numbered
-                && (words.starts_with('t') || words.starts_with('T') && !heading.starts_with('T'))
-        });
+    /// A comment belongs to the statements before it on its line, or else to the next statement.
+    fn note(&mut self, text: String, position: Position) {
+        let note = Note { position, text };
         let pieces = self.pending.iter_mut().chain(self.pieces.iter_mut().rev());
-        let mut on_line = pieces.take_while(|piece| piece.last_line == line).peekable();
-        if on_line.peek().is_none() {
-            match mention.filter(|_| !is_moment) {
-                Some(Mention { name, is_alone: true }) => {
-                    (self.heading, self.doubt) = (Some(name), None)
-                }
-                _ if self.pending.is_none() && !is_moment => self.weigh_remark(comment, line),
-                _ => {}
-            }
-            return;
-        }
-        // Under a heading, "-- T2 waits for this" is only a remark.
-        let named = mention
-            .filter(|it| !is_moment && (it.is_alone || !has_heading))
-            .map(|it| Label::Named(it.name));
-        if let Some(label) = named.or(is_any.then_some(Label::Any)) {
-            on_line
-                .filter(|piece| !piece.is_prefixed)
-                .for_each(|piece| (piece.label, piece.doubt) = (Some(label.clone()), None));
+        let mut on_line = pieces.take_while(|piece| piece.last_line == position.line).peekable();
+        match on_line.peek() {
+            Some(_) => on_line
+                .filter(|it| it.trailing.len() < TRAILING_MAX)
+                .for_each(|it| it.trailing.push(note.clone())),
+            None => self.notes.push(note),
         }
     }
 
-    /// A guess about a comment that names another connection could give a statement to the wrong one.
-    fn weigh_remark(&mut self, comment: &str, line: u32) {
-        let names = labels::all_mentions(comment);
-        if let [name] = &names[..]
-            && self.heading.as_ref() != Some(name)
-        {
-            let message = phrase!(
-                "it is unclear whether this comment switches to {0}; keep only that name, or remove the name",
-                *name
-            );
-            self.doubt = Some(Position { line, column: 1 }.refuse(message));
+    fn new_piece(&mut self, position: Position) -> Piece {
+        Piece {
+            position,
+            sql: String::new(),
+            prefix: self.prefix.clone(),
+            prompt: self.prompt.clone(),
+            above: std::mem::take(&mut self.notes),
+            trailing: Vec::new(),
+            is_versioned: false,
+            indent: self.indent,
+            last_line: position.line,
         }
     }
 
@@ -336,26 +403,19 @@ impl Splitter {
             self.pending.iter_mut().for_each(|piece| piece.sql.push(character));
             return;
         }
-        let doubt = self.doubt.take().filter(|_| self.prefix.is_none());
-        let piece = self.pending.get_or_insert_with(|| Piece {
-            position,
-            sql: String::new(),
-            label: self.prefix.clone().or(self.heading.clone()).map(Label::Named),
-            is_prefixed: self.prefix.is_some(),
-            doubt,
-            last_line: position.line,
-        });
-        piece.sql.push(character);
-        piece.last_line = position.line;
+        if self.pending.is_none() {
+            self.pending = Some(self.new_piece(position));
+        }
+        if let Some(piece) = &mut self.pending {
+            piece.sql.push(character);
+            piece.last_line = position.line;
+        }
+        // A comment within a statement is no heading.
+        self.notes.clear();
     }
 
     fn finish(&mut self) {
-        if let Some(mut piece) = self.pending.take() {
-            // Before any heading, a remark can only be mistaken for one above the start of a transaction.
-            let begins = matches!(&*labels::first_word(&piece.sql), "begin" | "start");
-            piece.doubt.take_if(|_| piece.label.is_none() && !begins);
-            self.pieces.push(piece);
-        }
+        self.pieces.extend(self.pending.take());
         (self.depth, self.is_framed) = (0, false);
     }
 }

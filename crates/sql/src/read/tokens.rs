@@ -23,6 +23,8 @@ pub(super) struct Tokens {
     pub database: Database,
     pub start: Position,
     end: Position,
+    /// The database that `USE` has selected.
+    pub schema: Option<String>,
     /// The statement on one line.
     pub text: String,
 }
@@ -70,7 +72,14 @@ impl Tokens {
         check_size(&all)?;
         let end = all.last().map_or(start, |last| position(last.span.end));
         let parser = Parser::new(dialect(database)).with_recursion_limit(DEPTH_MAX);
-        Ok(Tokens { parser: parser.with_tokens_with_locations(all), database, start, end, text })
+        Ok(Tokens {
+            parser: parser.with_tokens_with_locations(all),
+            database,
+            start,
+            end,
+            schema: None,
+            text,
+        })
     }
 
     pub fn peek(&self) -> &Token {
@@ -190,10 +199,10 @@ impl Tokens {
         self.parse(Parser::parse_identifier).map(|name| folded(&name, database))
     }
 
-    /// The last part of a name such as `public.orders`.
-    pub(crate) fn qualified_name(&mut self) -> Result<String, Refusal> {
+    /// A name such as `public.orders`, with its schema if it has one.
+    pub(crate) fn qualified_name(&mut self) -> Result<(Option<String>, String), Refusal> {
         let name = self.name()?;
-        if self.take(".") { self.name() } else { Ok(name) }
+        Ok(if self.take(".") { (Some(name), self.name()?) } else { (self.schema.clone(), name) })
     }
 
     /// A word, number or quoted text, as the value of a setting.

@@ -6,7 +6,9 @@ use stdx::{Phrase, phrase};
 use super::tokens::Tokens;
 
 pub(super) fn subquery() -> Phrase {
-    phrase!("subqueries are not modelled; run the inner query first, and use its value as :read")
+    phrase!(
+        "subqueries are not modelled; a separate query would take other locks, and could hide a deadlock"
+    )
 }
 
 pub(super) fn join() -> Phrase {
@@ -22,14 +24,17 @@ pub(super) fn advice(tokens: &Tokens) -> Option<Phrase> {
         return Some(join());
     }
     if sees(&["REFERENCES", "FOREIGN KEY"]).is_some() {
-        return Some(phrase!("foreign keys are not modelled, and they take locks of their own"));
+        return Some(phrase!(
+            "foreign keys are not modelled, and leaving one out can hide a deadlock, because it locks the \
+             row that it refers to"
+        ));
     }
     if *tokens.peek() == Token::Char('`') {
         return Some(phrase!("backquotes are the syntax of MySQL, not of PostgreSQL"));
     }
     if tokens.sees("REPLACE") {
         return Some(phrase!(
-            "REPLACE is not modelled; the nearest is INSERT … ON DUPLICATE KEY UPDATE"
+            "REPLACE is not modelled, and it takes other locks than INSERT … ON DUPLICATE KEY UPDATE"
         ));
     }
     let clause = sees(&[

@@ -1,12 +1,13 @@
 //! The replay of a run's transactions, one at a time, on another server.
 
-use super::{Server, scope_of};
+use super::Server;
 use crate::client::Variable;
+use crate::journal::Journal;
 use crate::level::Isolation;
 use crate::reply::{Failure, Reply, Stop};
 use crate::script::Statement;
 use crate::session;
-use crate::statement::{Command, Contention, Control, Modes};
+use crate::statement::{Action, Command, Contention, Control, Modes};
 use crate::store::{Request, Transaction, TransactionId};
 
 impl Server {
@@ -35,7 +36,46 @@ impl Server {
             let joined = units.split_off(units.iter().position(is_source).unwrap_or(units.len()));
             units.push([&joined.concat(), group].concat());
         }
-        units
+        units.into_iter().map(|unit| self.without_refuted_queries(unit)).collect()
+    }
+
+    /// A duplicate key, or an optimistic lock that finds no row, tells a client that its earlier queries of
+    /// that table are outdated. They do no harm, unless a write that has succeeded relies on them.
+    fn without_refuted_queries(&self, mut unit: Vec<usize>) -> Vec<usize> {
+        let statements = &self.script.statements;
+        let is_refusal =
+            |number: usize| match (&self.state.replies[number], statements[number].data()) {
+                (Some(Reply::Failed(Failure::Duplicate)), _) => true,
+                _ if self.state.matched.contains(&number) => false,
+                (Some(reply), Some(data)) if data.is_write() && !reply.has_rows() => {
+                    match &data.action {
+                        Action::Insert(_) if statements[number].assignments().is_empty() => true,
+                        _ => self.script.tests_changing_column(&statements[number]),
+                    }
+                }
+                _ => false,
+            };
+        let Some(refusal) = unit.iter().copied().find(|&it| is_refusal(it)) else { return unit };
+        let is_write = |number: usize| statements[number].data().is_some_and(|it| it.is_write());
+        let has_written = |&it: &usize| {
+            is_write(it) && self.state.replies[it].as_ref().is_some_and(Reply::has_rows)
+        };
+        let writes = Vec::from_iter(unit.iter().copied().filter(has_written));
+        let has_same_table = |it: usize| statements[it].table() == statements[refusal].table();
+        // A client can overlook that a write found no row, and commit the rest as if it had.
+        let reacts = |&write: &usize| {
+            write > refusal
+                && (has_same_table(write) || self.sources(write).any(|it| it >= refusal))
+        };
+        let is_error = matches!(self.state.replies[refusal], Some(Reply::Failed(_)));
+        if !is_error && !writes.iter().all(reacts) {
+            return unit;
+        }
+        let used = Vec::from_iter(writes.iter().flat_map(|&it| self.sources(it)));
+        unit.retain(|&it| {
+            it >= refusal || !has_same_table(it) || is_write(it) || used.contains(&it)
+        });
+        unit
     }
 
     fn sources(&self, statement: usize) -> impl Iterator<Item = usize> {
@@ -46,17 +86,14 @@ impl Server {
     pub(crate) fn has_carried_value(&self) -> bool {
         let carries =
             |statement| self.sources(statement).any(|it| self.owner(it) != self.owner(statement));
-        (0..self.script.statements.len()).filter(|&it| self.owner(it).is_some()).any(carries)
+        self.lost_update().is_some_and(|it| self.owner(it.read) != self.owner(it.write))
+            || (0..self.script.statements.len()).filter(|&it| self.owner(it).is_some()).any(carries)
     }
 
     /// True if a committed statement has changed or locked a row.
     pub(crate) fn has_committed_work(&self) -> bool {
         let has_worked = |&statement: &usize| {
-            let has_row = match &self.state.replies[statement] {
-                Some(Reply::Affected(count)) => *count > 0,
-                Some(Reply::Rows(rows)) => !rows.is_empty(),
-                _ => false,
-            };
+            let has_row = self.state.replies[statement].as_ref().is_some_and(Reply::has_rows);
             let command = &self.script.statements[statement].command;
             has_row && matches!(command, Command::Data(it) if it.locking().is_some())
         };
@@ -87,29 +124,32 @@ impl Server {
             && self.script.statements.iter().all(keeps_guarantee)
     }
 
-    /// A copy of this server that generates the same ids as `original` did.
-    pub(crate) fn with_ids_of(&self, original: &Server) -> Server {
+    /// A copy of this server that stores its rows and generates its ids as `original` did.
+    pub(crate) fn with_choices_of(&self, original: &Server) -> Server {
         let mut server = self.clone();
         *server.state.engine.0.generated_mut() = original.store().generated().clone();
+        for &(table, arrangement) in &original.chosen.arrangements {
+            server.state.engine.0.rearrange(table, &self.script.tables[table], arrangement);
+        }
         server
     }
 
     /// The server after one more transaction; `None` if a reply differs from that of `original`.
     pub(crate) fn after_replay(&self, statements: &[usize], original: &Server) -> Option<Server> {
         let (mut server, script) = (self.clone(), &self.script);
-        let (id, isolation) = (TransactionId::of(*statements.first()?), Isolation::ReadCommitted);
-        let transaction = Transaction { id, isolation, is_read_only: false, is_autocommit: false };
+        let id = TransactionId::of(*statements.first()?);
         for &number in statements {
             let (statement, variables) = (&script.statements[number], original.variables(number));
             let Command::Data(data) = &statement.command else { continue };
-            let (tables, scope) = (&script.tables[..], scope_of(script, statement, &variables));
-            let request =
-                Request { transaction, position: statement.position, tables, data, scope };
+            let (tables, scope) = (&script.tables[..], original.scope(number, &variables));
+            let (transaction, position) = (Transaction::alone(id), statement.position);
+            let (journal, route) = (&Journal::default(), original.route(number));
+            let request = Request { transaction, position, tables, data, scope, journal, route };
             server.state.replies[number] = match session::run(&mut *server.state.engine.0, request)
             {
                 Ok(reply) => Some(reply),
                 Err(Stop::Fail(failure)) => Some(Reply::Failed(failure)),
-                Err(Stop::Wait | Stop::Unmodelled(_)) => None,
+                Err(Stop::Wait | Stop::Pause | Stop::Unmodelled(_)) => None,
             };
             if server.reply(number) != original.reply(number) {
                 return None;

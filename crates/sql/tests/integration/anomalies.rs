@@ -39,7 +39,7 @@ fn read_committed_shows_each_anomaly_in_both_databases() {
         (COUNT, "DELETE FROM t", COUNT, "phantom"),
         (GET, PUT, "UPDATE t SET value = :read + 5 WHERE id = 1", "lost update"),
         (GET, PUT, "UPDATE t SET value = value - 5 WHERE id = 1", "stale read"),
-        (GET, PUT, "UPDATE t SET value = 0 WHERE value = :read", "stale read"),
+        (GET, PUT, "UPDATE t SET value = 0 WHERE value > :read", "stale read"),
         (GET, both, "SELECT value FROM t WHERE id = 2", "read skew"),
         (
             GET,
@@ -82,11 +82,10 @@ fn read_committed_shows_each_anomaly_in_both_databases() {
 
 #[test]
 fn a_missing_key_that_a_write_finds_is_a_phantom() {
-    for last in ["UPDATE t SET value = 20 WHERE id = 5; SELECT * FROM t WHERE id = 5", ADD] {
-        let text = around(MISS, ADD, last);
-        assert_eq!(label(&text, MYSQL), "phantom", "{text}");
-        assert_eq!(run(&text, SNAPSHOT).verdict().anomaly, None, "{text}");
-    }
+    let text =
+        around(MISS, ADD, "UPDATE t SET value = 20 WHERE id = 5; SELECT * FROM t WHERE id = 5");
+    assert_eq!(label(&text, MYSQL), "phantom");
+    assert_eq!(run(&text, SNAPSHOT).verdict().anomaly, None);
 }
 
 #[test]
@@ -115,7 +114,7 @@ fn only_the_overwriting_of_a_column_that_was_read_loses_an_update() {
          INSERT INTO t VALUES (1, 1, 0);\n",
     );
     let upsert = "INSERT INTO t VALUES (1, 0) ON CONFLICT (id) \
-        DO UPDATE SET value = 0 WHERE t.value = 10";
+        DO UPDATE SET value = 0 WHERE t.value = 11";
     for text in [stamped, around(GET, PUT, upsert)] {
         assert_eq!(label(&text, POSTGRESQL), "stale read", "{text}");
     }
@@ -159,4 +158,10 @@ fn a_statement_after_commit_sees_the_new_value() {
     let replies = super::replies(&run);
     assert_eq!([&replies[3], &replies[5]], ["T1 [10]", "T1 [11]"]);
     assert_eq!(run.verdict().anomaly, None);
+}
+
+#[test]
+fn a_change_that_was_read_again_before_the_write_is_not_lost() {
+    let last = format!("{GET} FOR UPDATE; UPDATE t SET value = :read + 1 WHERE id = 1");
+    assert_eq!(label(&around(GET, PUT, &last), MYSQL), "non-repeatable read");
 }

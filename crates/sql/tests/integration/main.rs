@@ -1,14 +1,17 @@
 //! The model through its public interface. The recordings of real servers are in the command's tests.
 
 mod anomalies;
+mod choices;
 mod mutations;
+mod orders;
 mod reading;
 mod refusals;
+mod respelling;
 mod runs;
 
 use std::sync::Arc;
 
-use sql::{Database, Isolation, Outcomes, Refusal, Run, Script};
+use sql::{Database, Isolation, Latitude, OrderSearch, Outcomes, Refusal, Run, Script};
 
 type Level = (Database, Isolation);
 
@@ -19,7 +22,14 @@ const TABLE: &str =
 
 fn outcomes(text: &str, (database, isolation): Level) -> Result<Outcomes, Refusal> {
     let script = Arc::new(Script::read(text, database)?);
-    Outcomes::of(Run::new(Arc::clone(&script), isolation)?, script.written_order())
+    Outcomes::of(Run::new(Arc::clone(&script), isolation)?, script.written_order(), Latitude::Typed)
+}
+
+/// The conclusion for every order, as one line.
+fn verdict(text: &str, (database, isolation): Level) -> Result<String, Refusal> {
+    let mut search =
+        OrderSearch::new(Run::new(Arc::new(Script::read(text, database)?), isolation)?);
+    Ok(search.advance(u64::MAX)?.expect("a search ends").conclusion().to_string())
 }
 
 /// The likeliest run of a text.

@@ -1,10 +1,11 @@
 //! The object that `sql --json` prints.
 
 use serde_json::{Map, Value as Json, json};
-use sql::{Access, Lock, Outcomes, Reply, Row, Run, Serial, Server, Step, Value};
+use sql::{
+    Access, Class, Lock, Outcomes, Reply, Row, Run, Script, Serial, Server, Step, Tally, Value,
+};
 
 use super::Linker;
-use crate::explore::sql_orders::{Class, Tally};
 
 /// The likeliest outcome is at the top level, and the others are in `otherOutcomes`.
 pub fn of(outcomes: &Outcomes, has_locks: bool, linker: &Linker) -> Json {
@@ -23,6 +24,14 @@ pub fn of(outcomes: &Outcomes, has_locks: bool, linker: &Linker) -> Json {
     object
 }
 
+pub fn connections(script: &Script) -> Json {
+    let implied = script.implied_transactions();
+    Json::from_iter(script.connections().iter().enumerate().map(|(connection, name)| {
+        let statements = script.statements_of(connection).count();
+        json!({ "name": name, "statements": statements, "impliesBegin": implied.contains(&connection) })
+    }))
+}
+
 pub fn orders(tally: &Tally, linker: &Linker) -> Json {
     let example = |run: &Run| {
         let line = |step: &Step| run.script().statements()[step.statement].line();
@@ -35,6 +44,7 @@ pub fn orders(tally: &Tally, linker: &Linker) -> Json {
     json!({
         "count": tally.orders,
         "isComplete": !tally.is_cut,
+        "isCounted": tally.is_counted,
         "deadlock": class(&tally.deadlock),
         "notSerializable": class(&tally.not_serializable),
         "error": class(&tally.error),
@@ -57,6 +67,7 @@ fn result(run: &Run, linker: &Linker) -> Json {
         "tables": Map::from_iter(tables),
         "serializable": serializable,
         "anomaly": verdict.anomaly.map(|it| it.name()),
+        "condition": run.conditions(),
         "link": linker.link(run),
     })
 }
@@ -80,6 +91,8 @@ fn scans(server: &Server) -> Json {
     Json::from_iter(statements.filter_map(|(number, statement)| {
         let (scan, index) = match server.access(number)? {
             Access::Index(name) => ("index", Some(name)),
+            Access::WholeIndex(name) => ("whole-index", Some(name)),
+            Access::Bitmap(name) => ("bitmap", Some(name)),
             Access::Table => ("table", None),
             _ => ("none", None),
         };

@@ -9,13 +9,12 @@ use std::sync::Arc;
 use clap::Args;
 use files::Input;
 use sql::limits::CHARACTERS_MAX;
-use sql::{Database, Isolation, Outcomes, Refusal, Run, Script};
+use sql::{Database, Isolation, Latitude, OrderSearch, Outcomes, Refusal, Run, Script, Tally};
 
 use stdx::wording::counted;
 
 use crate::cli::progress::ProgressLine;
-use crate::cli::{Diagnostic, Ending, output, report};
-use crate::explore::sql_orders::{OrderSearch, Tally};
+use crate::cli::{Diagnostic, Ending, output, report, say};
 use crate::protocols::sql::LEVELS;
 use crate::scenario::bounds::{LINK_CHARS_MAX, TEXT_BYTES_MAX};
 use crate::scenario::link::{self, Link};
@@ -102,19 +101,24 @@ pub fn execute(arguments: &SqlArguments) -> Result<Ending, Diagnostic> {
     let (database, isolation) = LEVELS[arguments.level];
     let script = Arc::new(Script::read(&text, database).map_err(refused)?);
     let start = Run::new(Arc::clone(&script), isolation).map_err(refused)?;
-    let outcomes = Outcomes::of(start.clone(), script.written_order()).map_err(refused)?;
+    let outcomes =
+        Outcomes::of(start.clone(), script.written_order(), Latitude::Typed).map_err(refused)?;
     let tally = arguments.every_order.then(|| every_order(start)).transpose().map_err(refused)?;
     let (linker, conclusion) =
         (Linker::new(&text, arguments.level), tally.as_ref().map(Tally::conclusion));
     if arguments.json {
         let mut object = json::of(&outcomes, arguments.locks, &linker);
         object["level"] = format!("{}/{}", database.id(), isolation.id()).into();
+        object["version"] = database.version().into();
+        object["connections"] = json::connections(&script);
         object["orders"] = tally.as_ref().map(|tally| json::orders(tally, &linker)).into();
         report::json(object, conclusion.as_ref());
     } else if let Some(tally) = &tally {
         text::orders(tally, arguments.locks, &linker);
+        say!("{}", script.reading());
     } else {
         text::outcomes(&outcomes, arguments.locks, &linker);
+        say!("{}", script.reading());
     }
     Ok(conclusion.map_or(Ending::Done, Ending::Concluded))
 }
@@ -122,13 +126,14 @@ pub fn execute(arguments: &SqlArguments) -> Result<Ending, Diagnostic> {
 fn every_order(start: Run) -> Result<Tally, Refusal> {
     let (mut search, mut progress) = (OrderSearch::new(start), ProgressLine::new());
     let mut states = 0;
-    let mut tally = loop {
-        if let Some(tally) = search.advance(SLICE_STATES) {
-            break tally;
+    let tally = loop {
+        match search.advance(SLICE_STATES) {
+            Ok(None) => states += SLICE_STATES,
+            Ok(Some(tally)) => break Ok(tally.clone()),
+            Err(refusal) => break Err(refusal),
         }
-        states += SLICE_STATES;
         progress.update(|_| counted(states, "state"));
     };
     progress.clear();
-    tally.refusal.take().map_or(Ok(tally), Err)
+    tally
 }

@@ -1,12 +1,11 @@
 //! The text that `sql` prints.
 
-use sql::{LockStatus, Outcomes, Run, Server, row_text};
+use sql::{LockStatus, Outcomes, Run, Server, Tally, row_text};
 use stdx::wording::counted;
 
 use super::Linker;
 use crate::cli::modules::replay_command;
 use crate::cli::{report, say};
-use crate::explore::sql_orders::Tally;
 
 /// The most rows of a table, and the most locks, that are listed. `--json` has all.
 const LISTED_MAX: usize = 20;
@@ -26,7 +25,7 @@ pub fn outcomes(outcomes: &Outcomes, has_locks: bool, linker: &Linker) {
     }
     if all.len() > 1 || !outcomes.is_complete() {
         report::note(
-            "a real server chooses the victim of a deadlock, and the order in which waiters wake",
+            "a real server chooses its plans, the victim of a deadlock, and the order in which waiters wake",
         );
     }
     if all.len() > OUTCOMES_MAX {

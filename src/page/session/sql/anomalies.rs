@@ -1,6 +1,6 @@
 //! The table of anomalies: Hermitage's schedules at each level.
 
-use sql::Run;
+use sql::{Latitude, Run};
 
 use super::hermitage::{Schedule, TESTS, Test};
 use super::view::AnomalyRow;
@@ -62,6 +62,6 @@ impl Session {
         config.definition = Some(scenario.entry().define(Source::Text(program, 1))?.ok()?);
         config.settings[0] = level as u32;
         let start = node_of(&scenario.entry().world(config).ok()?)?.run.clone();
-        Some(completed(start, &[]).ok()?.likeliest().clone())
+        Some(completed(start, &[], Latitude::Usual).ok()?.likeliest().clone())
     }
 }

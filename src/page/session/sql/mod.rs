@@ -9,14 +9,14 @@ pub(crate) mod view;
 
 use std::sync::Arc;
 
-use sql::{Access, Isolation, Outcomes, Refusal, Run, Server, row_text};
+use sql::{Access, Isolation, Latitude, Outcomes, Refusal, Run, Server, row_text};
 use stdx::{Phrase, phrase};
 
 use self::view::{LevelChip, Offer, SessionsView, StatementRow, TableRows, Wait};
 use super::Session;
 use crate::protocol::observation::Observed;
 use crate::protocol::seen;
-use crate::protocols::sql::{LEVELS, Node, SERVER, Starts};
+use crate::protocols::sql::{LEVELS, Node, Readings, SERVER};
 use crate::world::World;
 
 /// The indexes of [`LEVELS`] by database, from the weakest level to the strongest.
@@ -30,7 +30,7 @@ const ROWS_MAX: usize = 8;
 struct Branch {
     /// The level, and the connection and choice of each step.
     key: (usize, Vec<(usize, usize)>),
-    starts: Arc<Starts>,
+    starts: Arc<Readings>,
     /// The branch's run, followed by the remaining statements in their written order.
     whole: Run,
     levels: Vec<LevelChip>,
@@ -59,8 +59,8 @@ fn decisive_step(run: &Run) -> usize {
 }
 
 /// The outcomes of an order, after which the remaining statements follow as they are written.
-fn completed(run: Run, order: &[usize]) -> Result<Outcomes, Refusal> {
-    let outcomes = Outcomes::of(run, order.iter().copied())?;
+fn completed(run: Run, order: &[usize], latitude: Latitude) -> Result<Outcomes, Refusal> {
+    let outcomes = Outcomes::of(run, order.iter().copied(), latitude)?;
     let run = outcomes.likeliest();
     let is_sent = |statement| run.steps().any(|step| step.statement == statement);
     let rest = Vec::from_iter(run.script().steps().filter(|it| !is_sent(it.0)).map(|it| it.1));
@@ -79,8 +79,8 @@ fn isolation_name(isolation: Isolation) -> Phrase {
 impl Branch {
     fn new(key: (usize, Vec<(usize, usize)>), end: &Node) -> Option<Branch> {
         let (chosen, starts) = (key.0, end.disk.0.clone()?);
-        let whole =
-            completed(end.run.clone(), &[]).map_or(end.run.clone(), |it| it.likeliest().clone());
+        let whole = completed(end.run.clone(), &[], Latitude::Usual)
+            .map_or(end.run.clone(), |it| it.likeliest().clone());
         let mut branch = Branch { key, starts, whole, levels: Vec::new(), outcomes: None };
         // Few people use read uncommitted, so it has a chip only while it is chosen.
         let has_chip = |&it: &usize| it == chosen || LEVELS[it].1 != Isolation::ReadUncommitted;
@@ -100,7 +100,13 @@ impl Branch {
         let order = Vec::from_iter(self.whole.steps().map(|step| step.connection));
         // The dialects may differ in the statements that take a step.
         let is_written = order.iter().copied().eq(self.whole.script().written_order());
-        completed(self.starts[level].clone()?, if is_written { &[] } else { &order })
+        // At another level, only the likeliest outcome is shown.
+        let latitude = if level == self.key.0 { Latitude::Typed } else { Latitude::Usual };
+        completed(
+            self.starts.latest[level].clone()?,
+            if is_written { &[] } else { &order },
+            latitude,
+        )
     }
 
     fn chip(&self, level: usize, outcomes: &Result<Outcomes, Refusal>) -> LevelChip {
@@ -206,7 +212,8 @@ impl Session {
     /// The present step of a run of SQL.
     pub(crate) fn sessions(&mut self) -> Option<SessionsView> {
         let present = node_of(self.world())?.run.clone();
-        let Branch { whole, levels, outcomes, .. } = self.sql_cache()?.branch.as_ref()?;
+        let Branch { key, starts, whole, levels, outcomes } = self.sql_cache()?.branch.as_ref()?;
+        let searched = &starts.latest[key.0];
         let transcript = present.transcript();
         let server = transcript.deadlock.as_ref().unwrap_or(present.server());
         let verdict = (present.steps().len() == whole.steps().len()).then(|| present.verdict());
@@ -214,6 +221,7 @@ impl Session {
             whole.steps().take(decisive_step(whole)).filter(|step| step.choice > 0).count();
         Some(SessionsView {
             connections: present.script().connections().to_vec(),
+            reading: searched.as_ref().map(|it| it.script().reading()).unwrap_or_default(),
             levels: levels.clone(),
             lines: server.lock_lines(KEYS_MAX).into_iter().map(Into::into).collect(),
             waits: waits_of(server),

@@ -1,11 +1,10 @@
 //! "Try every order", in slices.
 
-use sql::{Run, Serial};
+use sql::{OrderSearch, Refusal, Run, Serial, Tally};
 use stdx::{Phrase, phrase};
 
 use super::view::{Mood, Offer};
 use super::{Cache, Session, opener};
-use crate::explore::sql_orders::{OrderSearch, Tally};
 use crate::page::session::SessionError;
 
 /// The states of one slice. The page repeats slices until its frame's time is used up.
@@ -14,6 +13,7 @@ const SLICE_STATES: u64 = 8;
 pub(super) enum Progress {
     Running(Box<OrderSearch>),
     Done(Box<Tally>),
+    Refused(Refusal),
 }
 
 /// The button's words and run: the opposite of the present run, or else an example of a fault.
@@ -39,14 +39,32 @@ impl Session {
         let Some(Cache { branch: Some(branch), orders }) = self.sql_cache() else {
             return Err(SessionError::request("the run has no SQL".into()));
         };
-        let begun = || Progress::Running(Box::new(OrderSearch::new(branch.whole.start())));
-        let progress = orders.get_or_insert_with(begun);
-        if let Progress::Running(search) = progress
-            && let Some(tally) = search.advance(SLICE_STATES)
-        {
-            *progress = Progress::Done(Box::new(tally));
+        let progress =
+            orders.get_or_insert_with(|| match branch.starts.latest[branch.key.0].clone() {
+                Ok(start) => Progress::Running(Box::new(OrderSearch::new(start))),
+                Err(refusal) => Progress::Refused(refusal),
+            });
+        if let Progress::Running(search) = progress {
+            match search.advance(SLICE_STATES) {
+                Ok(Some(tally)) => *progress = Progress::Done(Box::new(tally.clone())),
+                Ok(None) => {}
+                Err(refusal) => *progress = Progress::Refused(refusal),
+            }
         }
-        let Progress::Done(tally) = progress else { return Ok(None) };
+        let tally = match progress {
+            Progress::Running(_) => return Ok(None),
+            Progress::Done(tally) => tally,
+            Progress::Refused(why) => {
+                let text =
+                    phrase!("the model cannot run one of the orders; {0}", why.description());
+                return Ok(Some(Offer {
+                    text,
+                    mood: Mood::Neutral,
+                    button: Phrase::default(),
+                    run: None,
+                }));
+            }
+        };
         let (button, run) = example(tally, &branch.whole).unzip();
         let conclusion = tally.conclusion();
         let mood = match (conclusion.is_violated(), conclusion.holds()) {

@@ -124,3 +124,16 @@ T2: INSERT INTO t VALUES (2);";
     let chosen = view.levels.iter().find(|it| it.is_chosen).unwrap();
     assert_eq!(chosen.label, "refuses line 3");
 }
+
+#[test]
+fn a_stored_run_keeps_its_rules_but_every_order_has_the_latest() {
+    let mut session =
+        Session::from_link(include_str!("../../../../tests/command/sql/without-begin.link").trim())
+            .unwrap();
+    let view = session.sessions().unwrap();
+    assert!(results(&view).iter().all(|it| !it.contains("deadlock")));
+    assert!(view.reading.as_str().ends_with("implies the missing BEGIN."));
+    let offer = orders(&mut session);
+    assert!(offer.text.as_str().ends_with("orders deadlock"), "{}", offer.text);
+    assert!(offered(&session, &offer.run).sessions().unwrap().is_deadlock);
+}

@@ -20,6 +20,8 @@ view_types! {
     /// One step of a run of SQL.
     pub(crate) struct SessionsView {
         pub connections: Vec<String>,
+        /// The modelled server, and the number of statements that each connection got.
+        pub reading: Phrase,
         pub levels: Vec<LevelChip>,
         /// The steps so far, and then those still to come.
         pub rows: Vec<StatementRow>,

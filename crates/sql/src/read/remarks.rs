@@ -1,0 +1,114 @@
+//! Tells a remark from a line that may be a heading.
+//!
+//! No list has every wording of a heading. So these tests only excuse a line where the structure of the
+//! script leaves little room for one; `attribution` asks about all others.
+
+use super::labels;
+use super::split::Note;
+use super::transcripts;
+use crate::limits::OPERATORS_MAX;
+
+/// Words that suggest a change of connection.
+const HINTS: [&str; 17] = [
+    "other",
+    "another",
+    "meanwhile",
+    "elsewhere",
+    "switch",
+    "concurrent",
+    "concurrently",
+    "parallel",
+    "simultaneously",
+    "session",
+    "connection",
+    "window",
+    "terminal",
+    "console",
+    "thread",
+    "worker",
+    "client",
+];
+const HINTING_PHRASES: [&str; 13] = [
+    "back to",
+    "back in",
+    "same time",
+    "另",
+    "同时",
+    "回到",
+    "切换",
+    "会话",
+    "连接",
+    "窗口",
+    "终端",
+    "个事务",
+    "其他",
+];
+
+const WAITING_WORDS: [&str; 9] =
+    ["block", "wait", "hang", "lock", "release", "阻塞", "等待", "锁", "卡"];
+
+/// Words that announce the initial rows.
+const SETUP_WORDS: [&str; 11] =
+    ["setup", "set up", "data", "rows", "seed", "schema", "init", "prepar", "数据", "初始", "准备"];
+
+/// The most words of a name, such as "the second buyer".
+const NAME_WORDS_MAX: usize = 3;
+
+fn words(text: &str) -> impl Iterator<Item = String> {
+    let all = text.split(|it: char| !it.is_alphanumeric() && it != '_');
+    all.filter(|it| !it.is_empty()).map(str::to_lowercase)
+}
+
+impl Note {
+    /// True for a client's message, or a statement that has been turned into a comment.
+    pub fn is_quotation(&self) -> bool {
+        let text = self.text.trim_matches(|it: char| it.is_whitespace() || "-#/*".contains(it));
+        transcripts::is_report(text) || labels::starts_statement(text) && text.ends_with(';')
+    }
+
+    pub fn has_hint(&self) -> bool {
+        has_hint(&self.text)
+    }
+
+    /// True if the note has a name or a keyword of this statement.
+    pub fn is_about(&self, sql: &str) -> bool {
+        let own = Vec::from_iter(
+            words(sql).take(OPERATORS_MAX).filter(|it| !it.starts_with(char::is_numeric)),
+        );
+        words(&self.text).any(|word| word.len() > 2 && own.iter().any(|it| it.starts_with(&word)))
+    }
+
+    /// True if the note is short enough to be a connection's name. Chinese words have about two characters.
+    pub fn may_be_name(&self) -> bool {
+        let length = |word: String| word.chars().filter(|&it| it >= '一').count().max(2);
+        words(&self.text).map(length).sum::<usize>() <= 2 * NAME_WORDS_MAX
+    }
+
+    /// True for a note such as "blocked by the other session", which says what happens to its statement.
+    pub fn reports_wait(&self) -> bool {
+        let text = self.text.to_lowercase();
+        WAITING_WORDS.iter().any(|word| text.contains(word))
+    }
+
+    /// True for a name with a number or a letter, such as "Sesion 1".
+    pub fn is_numbered_name(&self) -> bool {
+        let is_number = |word: String| word.len() == 1 || word.ends_with(char::is_numeric);
+        self.may_be_name() && words(&self.text).last().is_some_and(is_number)
+    }
+
+    pub fn announces_setup(&self) -> bool {
+        let text = self.text.to_lowercase();
+        SETUP_WORDS.iter().any(|word| text.contains(word))
+    }
+}
+
+pub(super) fn has_hint(text: &str) -> bool {
+    let text = text.to_lowercase();
+    words(&text).any(|word| HINTS.contains(&&*word))
+        || HINTING_PHRASES.iter().any(|it| text.contains(it))
+}
+
+/// True if a statement has this word.
+pub(super) fn has_word(sql: &str, word: &str) -> bool {
+    sql.split(|it: char| !it.is_alphanumeric() && it != '_').any(|it| it == word)
+}

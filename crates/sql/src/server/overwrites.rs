@@ -1,0 +1,137 @@
+//! Lost updates that a serial order of the transactions does not reveal.
+//!
+//! An ORM reads a row, computes in the application, and sends the result as a constant. The text does not
+//! show that the write depends on the read, and the read is often outside the transaction.
+
+use std::collections::BTreeMap;
+
+use super::Server;
+use crate::expression::Expression;
+use crate::journal::Journal;
+use crate::reply::Reply;
+use crate::schema::Column;
+use crate::script::{Script, Statement};
+use crate::statement::Assignment;
+use crate::value::{Key, Row, Value};
+
+/// A constant that has replaced a value which its connection had not read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct Overwrite {
+    pub write: usize,
+    /// The statement in which the connection last read the column.
+    pub read: usize,
+    pub column: usize,
+}
+
+/// A connection, a table, a row's identity and a column.
+type Cell = (usize, usize, Key, usize);
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct Overwrites {
+    /// The last read of each cell that its connection may overwrite. Rows can share an identity, so there
+    /// may be several values.
+    reads: BTreeMap<Cell, (usize, Vec<Value>)>,
+    found: Vec<Overwrite>,
+}
+
+/// The columns that a statement sets to a constant without testing their former value or a version.
+pub(crate) fn blind_columns(script: &Script, statement: &Statement) -> Vec<usize> {
+    let Some(table) = statement.table() else { return Vec::new() };
+    let (columns, assignments) = (&script.tables[table].columns, statement.assignments());
+    let tests = |column: usize| statement.filter().is_some_and(|it| it.uses(column));
+    let sets =
+        |other: &Statement, column: usize| other.assignments().iter().any(|it| it.column == column);
+    let is_blind = |it: &&Assignment| {
+        let writers = script.statements.iter().filter(|other| {
+            other.connection != statement.connection
+                && other.table() == Some(table)
+                && sets(other, it.column)
+        });
+        // A version protects a column only if every writer of that column changes the version.
+        let is_version = |version: usize| {
+            script.changes(table, version)
+                && (columns[version].is_set_on_update
+                    || writers.clone().all(|other| sets(other, version)))
+        };
+        let is_computed = |part: &Expression| match part {
+            Expression::Column(column) => script.changes(table, *column),
+            other => matches!(other, Expression::Now { .. }),
+        };
+        let is_stamp = assignments.len() > 1 && records_change(&columns[it.column]);
+        let is_tested = tests(it.column)
+            || (0..columns.len()).any(|column| tests(column) && is_version(column));
+        !is_stamp && !is_tested && !it.value.any(&is_computed)
+    };
+    assignments.iter().filter(is_blind).map(|it| it.column).collect()
+}
+
+/// True for a column such as `updated_at`, which an ORM sets with every write, whatever it has read.
+fn records_change(column: &Column) -> bool {
+    let name = column.name.to_lowercase();
+    let stems = ["updat", "modif", "chang", "edit", "save", "touch", "mtime"];
+    column.kind.is_time() && (column.is_set_on_update || stems.iter().any(|it| name.contains(it)))
+}
+
+impl Overwrites {
+    pub fn record(&mut self, script: &Script, number: usize, journal: &Journal) {
+        let statement = &script.statements[number];
+        let (connection, Some(table)) = (statement.connection, statement.table()) else { return };
+        let writes = |it: &&Statement| it.connection == connection && it.table() == Some(table);
+        let blind_from = |first: usize| {
+            Vec::from_iter(
+                script.statements[first..].iter().filter(writes).flat_map(|it| &it.blind),
+            )
+        };
+        let pending = blind_from(number);
+        if self.reads.is_empty() && pending.is_empty() {
+            return;
+        }
+        let key = identifying_columns(script, table);
+        let cell = |row: &Row, column| {
+            let identity = key.iter().map(|&it| script.tables[table].key_part(it, row));
+            (connection, table, identity.collect(), column)
+        };
+        for old in &*journal.updated.borrow() {
+            for column in statement.assignments().iter().map(|it| it.column) {
+                if let Some((read, values)) = self.reads.remove(&cell(old, column))
+                    && statement.blind.contains(&column)
+                    && !values.contains(&old[column])
+                {
+                    self.found.push(Overwrite { write: number, read, column });
+                }
+            }
+        }
+        let later = blind_from(number + 1);
+        for &column in later.iter().copied().filter(|&&it| statement.reads(it)) {
+            for row in &*journal.returned.borrow() {
+                let known = self.reads.entry(cell(row, column)).or_insert((number, Vec::new()));
+                if known.0 != number {
+                    *known = (number, Vec::new());
+                }
+                known.1.push(row[column].clone());
+            }
+        }
+        self.reads.retain(|it, _| (it.0, it.1) != (connection, table) || pending.contains(&&it.3));
+        self.found.sort_unstable();
+        self.found.dedup();
+    }
+}
+
+/// The primary key, or else the columns that no statement changes.
+fn identifying_columns(script: &Script, table: usize) -> Vec<usize> {
+    let definition = &script.tables[table];
+    match definition.indexes.iter().find(|it| it.is_primary) {
+        Some(primary) => primary.columns.clone(),
+        None => (0..definition.columns.len()).filter(|&it| !script.changes(table, it)).collect(),
+    }
+}
+
+impl Server {
+    /// The first overwrite by a statement that has succeeded and committed.
+    pub(crate) fn lost_update(&self) -> Option<Overwrite> {
+        self.state.overwrites.found.iter().copied().find(|it| {
+            matches!(self.state.replies[it.write], Some(Reply::Affected(_) | Reply::Rows(_)))
+                && self.owner(it.write).is_some_and(|id| self.store().committed().contains(id))
+        })
+    }
+}
