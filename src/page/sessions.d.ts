@@ -83,7 +83,11 @@ run: string | null,
 /**
  * One step of a run of SQL.
  */
-export type SessionsView = { connections: Array<string>, levels: Array<LevelChip>,
+export type SessionsView = { connections: Array<string>,
+/**
+ * The modelled server, and the number of statements that each connection got.
+ */
+reading: string, levels: Array<LevelChip>,
 /**
  * The steps so far, and then those still to come.
  */

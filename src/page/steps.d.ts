@@ -43,6 +43,10 @@ line: number | null,
  * The column of a text, from one.
  */
 column: number | null,
+/**
+ * The SQL of a link that does not open, for the editor.
+ */
+sql?: string,
 };
 
 /**

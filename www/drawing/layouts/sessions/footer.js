@@ -25,7 +25,7 @@ export function measureFooter(sheet, width) {
     verdict: view.verdict && !view.isSerial ? { ...PLAIN, text: view.verdict, mood: "bad" } : null,
     outcomes: view.outcomes,
     orders: everyOrder(sheet),
-    reading: { ...PLAIN, text: view.reading },
+    reading: isInteractive ? { ...PLAIN, text: view.reading } : null,
   };
   const items = Object.entries(offers).flatMap(([key, offer]) => {
     if (!offer) return [];
