@@ -37,8 +37,11 @@ const FIRST_SIGNS = ["pointermove", "pointerdown", "keydown", "focusin"];
 const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
 /** @type {App} */
-const app = new App(engine, async (missing) => (await overlays.load()).requestModule(app, missing));
-app.openSql = async (text) => (await overlays.load()).openSql(app, text);
+const app = new App(
+  engine,
+  async (missing) => (await overlays.load()).requestModule(app, missing),
+  async (text) => (await overlays.load()).openSql(app, text),
+);
 const overlays = new OverlayLoader(
   app,
   () => import("./pages/main/overlays.js"),

@@ -13,7 +13,7 @@ const STEPS_MAX = 20 * WINDOW;
  * @returns {Promise<string[]>}
  */
 export async function figureFailures(playground) {
-  const lines = playground.program()?.split("\n");
+  const lines = (await callCoreAsync(() => playground.program()))?.split("\n");
   if (!lines) return [];
   const { index, length } = playground.cursor();
   const starts = Array.from({ length: Math.ceil(Math.min(length + 1, STEPS_MAX) / WINDOW) }, (_, it) => it * WINDOW);

@@ -15,10 +15,15 @@ export class App extends RunPage {
   /** Writes the browser's history, from the first view that fills the screen. @type {Views | undefined} */
   views;
 
-  /** @param {import("../core/errors.js").Engine} engine @param {RunPage["requestModule"]} [requestModule] */
-  constructor(engine, requestModule) {
+  /**
+   * @param {import("../core/errors.js").Engine} engine
+   * @param {RunPage["requestModule"]} [requestModule]
+   * @param {RunPage["openSql"]} [openSql]
+   */
+  constructor(engine, requestModule, openSql) {
     super(engine);
     this.requestModule = requestModule;
+    this.openSql = openSql;
   }
 
   /** @param {Views} views */

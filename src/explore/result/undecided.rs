@@ -75,7 +75,8 @@ fn reason(name: &str, verdict: Option<&Verdict>) -> Option<Phrase> {
             states
         ),
         Some(Verdict::FewCopies) => phrase!(
-            "{0} is undecided: runs with many copies of a message in flight may violate it. --states widens the search, and cluster(max_copies=2) assumes a bound.",
+            "{0} is undecided: runs with many copies of a message in flight may violate it. \
+             --states widens the search, and cluster(max_copies=2) assumes a bound.",
             name
         ),
         Some(Verdict::NetworkFull) => phrase!(

@@ -172,11 +172,12 @@ fn other_columns_are_named_and_change_nothing() {
             &format!("holds … Ignored fields that no check uses: `{name}`."),
         );
     }
-    let jepsen = "{:index 0 :time 1 :process 0 :type :invoke :f :write :value 1 :via :a}\n\
-        {:index 1 :time 2 :process 0 :type :ok :f :write :value 1 :via :a :debug {:tries 2}}\n\
-        {:index 2 :time 3 :process 1 :type :invoke :f :read :value nil :via :b}\n\
-        {:index 3 :time 4 :process 1 :type :ok :f :read :value 1 :via :b :error :slow}";
-    says(jepsen, "", "holds … no check uses: `index`, `via`, `debug`, `error`.");
+    let jepsen = "{:index 0 :time 1 :process 0 :type :invoke :f :write :value 1 :node :a}\n\
+        {:index 1 :time 2 :process 0 :type :ok :f :write :value 1 :node :a :debug {:tries 2}}\n\
+        {:index 2 :time 3 :process 1 :type :invoke :f :read :value nil :node :b}\n\
+        {:index 3 :time 4 :process 1 :type :ok :f :read :value 1 :node :b :error :slow}";
+    says(jepsen, "", "holds … no check uses: `index`, `node`, `debug`, `error`.");
+    says(&jepsen.replace(":node", ":account"), "", "line 1: the unknown field `account` may hold");
     let framed = format!("Monday's run\n{}(2 rows)\n", seen_with("", "", ""));
     says(
         &framed,

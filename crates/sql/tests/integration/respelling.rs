@@ -158,7 +158,8 @@ fn remarks_within_a_whole_transaction_need_no_answer() {
     let block = |number: u32| {
         format!(
             "-- Session {number}\n-- moves money\nBEGIN;\n-- take it from the account of the payer\n\
-             {FIRST}; -- 10\n\n-- update the payee\n{SECOND};\n-- done\nCOMMIT;\n-- Query OK, 0 rows affected\n"
+             {FIRST}; -- 10\n\n-- update the payee\n{SECOND};\n-- done\nCOMMIT;\n\
+             -- Query OK, 0 rows affected\n"
         )
     };
     let text = format!("-- sample data\n{TABLE}{}{}-- The end", block(1), block(2));
