@@ -265,7 +265,7 @@ fn a_verdict_on_random_choices_names_its_limit() {
         );
         let file = Scratch::new("die.py", text.as_bytes());
         // Only `check` grades a task's goal.
-        for (command, status) in [("explore", 3), ("check", if is_sampled { 3 } else { 0 })] {
+        for (command, status) in [("explore", 3), ("check", 0)] {
             let output = ends(status, &[command, file.path()], None);
             assert_eq!(output.contains(LIMIT), is_sampled, "{output}");
         }

@@ -25,7 +25,7 @@ use refinement::Refinement;
 const PROBED_AT: u64 = 1_000_000;
 /// The number of states at which a search with such values gives up.
 const GROWING_STATES_MAX: u64 = 50_000;
-/// The search of the whole graph of source code that declares no design. A pass stands without it.
+/// Source code that declares no design has been checked on one schedule already, and gets a short search.
 const UNDECLARED_STATES_MAX: u64 = 5_000;
 /// A search beyond the budget gets the limit of states divided by `BEYOND_DIVISOR`, plus `BEYOND_FACTOR`
 /// states for each state within the budget.
@@ -123,6 +123,7 @@ impl Cycles {
         let is_relative = variant.time != TimeModel::Absolute;
         let states = match (self.space().is_design(), variant.extent) {
             _ if self.ended != Some(Progress::Exhausted) => GROWING_STATES_MAX,
+            (false, Extent::Budget) => beyond(UNDECLARED_STATES_MAX),
             (false, Extent::WholeGraph) => UNDECLARED_STATES_MAX,
             // A pass stands without the whole graph, so few states must do.
             (true, Extent::WholeGraph) if is_relative => share,

@@ -140,6 +140,12 @@ impl SearchFacts {
             "Nothing was found within the budget, with a sample of the random choices."
         } else if report.properties.is_empty() {
             "No run within the budget reaches the state that was searched for."
+        } else if report
+            .properties
+            .iter()
+            .any(|it| it.kind == "liveness" && it.verdict == "undecided")
+        {
+            "Nothing was found within the budget, with liveness checked on only one schedule from each state."
         } else if report.properties.len() == 1 && has_caveat("no-invariant") {
             "No handler fails within the budget, and no other property is declared."
         } else if has_caveat("no-requests") {
