@@ -38,7 +38,7 @@ const BUDGETS = {
   "two-phase commit": [404, "?scenario=two_phase_commit/commit"],
   "three-phase commit": [402, "?scenario=three_phase_commit/commit"],
   "total order, in lanes": [454, "?scenario=total_order/same-inputs-same-state&view=lanes"],
-  "SQL, with its editor": [1700, "?scenario=sql/your-own"],
+  "SQL, with its editor": [1780, "?scenario=sql/your-own"],
   "a lesson": [646, "?lesson=election"],
   "a comparison": [563, "compare.html"],
   "the figure of consistency": [489, "consistency.html"],

@@ -60,7 +60,6 @@ for (const name of readdirSync(FOLDER)) {
       }
       if (scenarioDraft) await showPanel(page, "scenario");
       if (protocolDraft) await page.getByRole("button", { name: "Edit protocol" }).press("Enter");
-      if (sqlDraft) await page.getByRole("button", { name: "Edit the SQL" }).press("Enter");
       const draft = scenarioDraft ?? protocolDraft ?? sqlDraft;
       if (draft) await page.locator(".cm-line:visible", { hasText: draft }).waitFor();
     }
