@@ -2026,6 +2026,10 @@ export type SessionError = {
      * The column of a text, from one.
      */
     column: number | null,
+    /**
+     * The SQL of a link that does not open, for the editor.
+     */
+    sql?: string,
 };
 
 /**
@@ -3210,9 +3214,9 @@ export class Playground {
      */
     changed(line: string): string;
     /**
-     * The search of that check.
+     * The search of that check; `cell` is as for `searchForm`.
      */
-    checkPlan(): SearchPlan;
+    checkPlan(cell?: string | null): SearchPlan;
     /**
      * The text for the editor's check, without the rules in `off`, between which are spaces.
      */
@@ -3280,6 +3284,10 @@ export class Playground {
      * The first function of the source's figure that fails at the steps `from..to`.
      */
     figureFailure(from: number, to: number): TextProblem | null;
+    /**
+     * All of them, one for each line.
+     */
+    figureFailures(from: number, to: number): TextProblem[];
     /**
      * The run as 16 hexadecimal digits.
      */
@@ -3474,9 +3482,9 @@ export class Playground {
      */
     runUntil(ms: number): number;
     /**
-     * The defaults of the page's search form, for a search from `searchStart` or from the present moment.
+     * The defaults of the page's search form. `cell` has the request of the open cell of a table.
      */
-    searchForm(from_start: boolean): SearchForm;
+    searchForm(cell?: string | null): SearchForm;
     /**
      * The options of a search: budgets by kind of event, operations on offer, reductions.
      */
@@ -3850,7 +3858,7 @@ export interface InitOutput {
     readonly playground_can: (a: number, b: any) => [number, number, number];
     readonly playground_caveats: (a: number) => [number, number, number];
     readonly playground_changed: (a: number, b: number, c: number) => [number, number, number, number];
-    readonly playground_checkPlan: (a: number) => [number, number, number];
+    readonly playground_checkPlan: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_checkStart: (a: number, b: number, c: number) => [number, number];
     readonly playground_checks: (a: number) => [number, number, number];
     readonly playground_choose: (a: number, b: number, c: number, d: number) => [number, number];
@@ -3869,6 +3877,7 @@ export interface InitOutput {
     readonly playground_endHere: (a: number) => [number, number];
     readonly playground_expectations: (a: number, b: number) => [number, number, number];
     readonly playground_figureFailure: (a: number, b: number, c: number) => [number, number, number];
+    readonly playground_figureFailures: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_fingerprint: (a: number) => [number, number];
     readonly playground_formulas: (a: number) => [number, number, number];
     readonly playground_forward: (a: number) => number;
@@ -3933,7 +3942,7 @@ export interface InitOutput {
     readonly playground_rewritten: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_rules: (a: number) => [number, number, number];
     readonly playground_runUntil: (a: number, b: number) => number;
-    readonly playground_searchForm: (a: number, b: number) => [number, number, number];
+    readonly playground_searchForm: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_searchOptions: (a: number) => [number, number, number];
     readonly playground_searchPlan: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
     readonly playground_searchStart: (a: number, b: number, c: number) => [number, number];

@@ -781,16 +781,19 @@ export class Playground {
         }
     }
     /**
-     * The search of that check.
+     * The search of that check; `cell` is as for `searchForm`.
+     * @param {string | null} [cell]
      * @returns {SearchPlan}
      */
-    checkPlan() {
+    checkPlan(cell) {
         if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
             throw new Error('Invalid stale object from previous Wasm instance');
         }
+        var ptr0 = isLikeNone(cell) ? 0 : passStringToWasm0(cell, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        var len0 = WASM_VECTOR_LEN;
         let ret;
         __wbg_call_guard();
-        ret = wasm.playground_checkPlan(this.__wbg_ptr);
+        ret = wasm.playground_checkPlan(this.__wbg_ptr, ptr0, len0);
         if (ret[2]) {
             throw takeFromExternrefTable0(ret[1]);
         }
@@ -1124,6 +1127,24 @@ export class Playground {
         let ret;
         __wbg_call_guard();
         ret = wasm.playground_figureFailure(this.__wbg_ptr, from, to);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * All of them, one for each line.
+     * @param {number} from
+     * @param {number} to
+     * @returns {TextProblem[]}
+     */
+    figureFailures(from, to) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_figureFailures(this.__wbg_ptr, from, to);
         if (ret[2]) {
             throw takeFromExternrefTable0(ret[1]);
         }
@@ -2258,17 +2279,19 @@ export class Playground {
         return ret;
     }
     /**
-     * The defaults of the page's search form, for a search from `searchStart` or from the present moment.
-     * @param {boolean} from_start
+     * The defaults of the page's search form. `cell` has the request of the open cell of a table.
+     * @param {string | null} [cell]
      * @returns {SearchForm}
      */
-    searchForm(from_start) {
+    searchForm(cell) {
         if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
             throw new Error('Invalid stale object from previous Wasm instance');
         }
+        var ptr0 = isLikeNone(cell) ? 0 : passStringToWasm0(cell, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        var len0 = WASM_VECTOR_LEN;
         let ret;
         __wbg_call_guard();
-        ret = wasm.playground_searchForm(this.__wbg_ptr, from_start);
+        ret = wasm.playground_searchForm(this.__wbg_ptr, ptr0, len0);
         if (ret[2]) {
             throw takeFromExternrefTable0(ret[1]);
         }
@@ -4138,7 +4161,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_6de2a5d80bd910ca2259ad1e0: function() {
+        build_10a403584b471a643fa30c47e: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

@@ -1,1 +1,0 @@
-import{$build}from"./main.js";import{Sc as i,Tc as m,q as o,u as r}from"./main.js";i({},async()=>{let{addFallback:t,tableOf:p}=await $build.load("messages");return t(await p("sentence",o)),{default:{}}});async function n({language:t}){await Promise.all([r("sentence"),m(t).catch(()=>{})])}export{n as a};
