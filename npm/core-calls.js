@@ -169,7 +169,7 @@ export class Explorer {
   }
 
   story() {
-    return call(() => this.#search.story(), SHAPES.story);
+    return call(() => this.#search.counterexample(), SHAPES.story);
   }
 
   free() {

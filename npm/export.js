@@ -20,9 +20,9 @@ Usage: npx consensus-playground export DIR
 An earlier export in DIR is updated. Files that you added or edited are never changed.`;
 const MANIFEST = "consensus-playground-export.json";
 const PAGES = ["index.html", "compare.html", "consistency.html", "programs.html", "embed/index.html"];
-const FOLDERS = ["pkg", "scenarios", "course", "words", "q"];
+const FOLDERS = ["pkg", "scenarios", "q"];
 /** Files for Node and bundlers; and Markdown, which a site generator would take for pages. */
-const UNHOSTED = /^pkg\/(npm\/|render\/|part_render|[^/]*\.(js|html|txt)$|package\.json$)|\.(ts|md)$/;
+const UNHOSTED = /^pkg\/(npm\/|render\/|part_render|[^/]*\.(js|html)$|(checksum|sources)\.txt$|package\.json$)|\.(ts|md)$/;
 /** No name begins with a dot, so such a path stays inside its folder. */
 const PLAIN_PATH = /^[\w-][\w.-]*(\/[\w-][\w.-]*)*$/;
 const CONFLICTS_SHOWN = 5;

@@ -15,7 +15,7 @@ Usage: npx consensus-playground [serve] [--port PORT]
   -p, --port PORT  The port on 127.0.0.1; 0 picks a free one [default: 8080]
   -h, --help       Prints this help`;
 /** The site's files. No name begins with a dot, so that nothing else of a clone can be read. */
-const SERVED = /^\/(\w+\.html|(embed|pkg|scenarios|course|words|q)(\/[\w-][\w.-]*)+)$/;
+const SERVED = /^\/(\w+\.html|(embed|pkg|scenarios|q)(\/[\w-][\w.-]*)+)$/;
 const TEXT = "text/plain; charset=utf-8";
 /** @type {Record<string, string>} */
 const TYPES = {

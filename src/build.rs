@@ -11,7 +11,7 @@ fn main() {
     if std::env::var("CARGO_CFG_TARGET_ARCH").is_ok_and(|target| target == "wasm32") {
         return;
     }
-    for folder in ["scenarios", "course"] {
+    for folder in ["scenarios", "content/course"] {
         // Cargo takes a missing path for one that always changed.
         if Path::new(folder).exists() {
             println!("cargo::rerun-if-changed={folder}");

@@ -30,66 +30,66 @@
 //! # Ok::<(), api::Error>(())
 //! ```
 
-// The page's module and the command each use a part of the crate. A build with `internals` reports
-// unused code.
-#![cfg_attr(not(feature = "internals"), allow(dead_code, unused_imports))]
+// The layers, from the lowest. Each imports only those before it, which tests/lints/layers.rs checks. They are
+// public for the command line and crates/web, and hidden because any version may change them.
+#[doc(hidden)]
+pub mod lazy_modules;
+
+#[doc(hidden)]
+pub mod model;
+
+#[doc(hidden)]
+pub mod protocol;
+
+#[doc(hidden)]
+pub mod world;
+
+#[doc(hidden)]
+pub mod protocols;
+
+#[doc(hidden)]
+pub mod sentence;
+
+#[doc(hidden)]
+pub mod history;
+
+#[doc(hidden)]
+pub mod scenario;
+
+#[doc(hidden)]
+pub mod timeline;
+
+#[doc(hidden)]
+pub mod explore;
+
+#[doc(hidden)]
+pub mod why;
+
+#[doc(hidden)]
+pub mod experiments;
+
+#[doc(hidden)]
+pub mod course;
+
+#[doc(hidden)]
+pub mod design_table;
+
+#[doc(hidden)]
+pub mod situation;
+
+#[doc(hidden)]
+pub mod input;
+
+#[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+pub mod check;
 
 // The page's module has no use for it, and loads protocols in another way.
 #[cfg(not(target_arch = "wasm32"))]
 pub mod api;
-#[cfg(not(target_arch = "wasm32"))]
-mod check;
-#[cfg(not(target_arch = "wasm32"))]
-mod cli;
-mod course;
-mod design_table;
-mod experiments;
-mod explore;
-mod history;
-mod input;
-mod lazy_modules;
-mod model;
-mod page;
-mod protocol;
-mod protocols;
-mod scenario;
-mod sentence;
-#[cfg(any(test, target_arch = "wasm32"))]
-mod situation;
+
 #[cfg(test)]
 mod testing;
-mod timeline;
-mod why;
-mod world;
-
-/// The private modules, for this repository's integration tests and benchmarks.
-#[cfg(feature = "internals")]
-#[doc(hidden)]
-pub mod internals {
-    macro_rules! open {
-        ($($module:ident),*) => {$(
-            pub mod $module {
-                pub use crate::$module::*;
-            }
-        )*};
-    }
-
-    #[cfg(not(target_arch = "wasm32"))]
-    open!(check);
-    open!(
-        course,
-        experiments,
-        explore,
-        history,
-        input,
-        lazy_modules,
-        model,
-        page,
-        protocol,
-        protocols
-    );
-    open!(scenario, timeline, why, world);
-}
 
 /// The manual's example runs as a test.
 #[cfg(doctest)]
@@ -99,8 +99,3 @@ struct Manual;
 // The helpers of `testing` name the crate as integration tests do.
 #[cfg(test)]
 extern crate self as consensus_playground;
-
-// For the binary, which embeds the page's files.
-#[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
-pub use cli::run_command_line;

@@ -1,5 +1,6 @@
-// Reduces a step of a run to an emblem for the gallery. An emblem is a miniature of the step's scene. Rows and lanes are
-// a tangle at that size, so they have layouts of their own, chosen by the content of the figure and never by protocol.
+// Reduces a step of a run to an emblem for the gallery. An emblem is a miniature of the step's scene. Rows and lanes
+// are a tangle at that size, so they have layouts of their own, chosen by the content of the figure and never by
+// protocol.
 
 import { frameOf } from "../www/core/frame.js";
 import { CLIENT_BASE } from "../www/core/types.js";
@@ -19,7 +20,7 @@ import { counters, logs, sets } from "./emblem/rows.mjs";
 import { goToMoment, openPlayground } from "./picture.mjs";
 
 /**
- * @import { SpaceTime } from "../src/page/space-time.js"
+ * @import { SpaceTime } from "../crates/web/types/space-time.js"
  * @typedef {import("../www/drawing/layouts/context.js").Context & {stage: import("../www/drawing/scene.js").Scene,
  *   past: SpaceTime}} Emblem the stage's context with an empty `scene`; only lanes have a `past`
  * @typedef {(emblem: Emblem) => boolean} Variant adds nothing and returns false if the figure does not suit the variant
@@ -48,7 +49,7 @@ const pastOf = (diagram) => ({
 export function emblem({ scenario, at }) {
   const playground = openPlayground(scenario);
   goToMoment(playground, at);
-  const moment = { playground, frame: frameOf(playground), about: playground.about(), sheet: playground.sheet() };
+  const moment = { playground, frame: frameOf(playground), about: playground.about(), descriptor: playground.descriptor() };
   const { scene: stage, context } = layoutMoment(moment, {
     ...STAGE,
     t: (key, values) => translate("en", key, values),

@@ -1,5 +1,5 @@
 // Writes what the gallery needs beside the list of scenarios: `node xtask/gallery.mjs FOLDER`. `lessons.json` lists the
-// course's lessons. `thumbnails.json` has for each subject of words/terms.json the emblem of its chosen step.
+// course's lessons. `thumbnails.json` has for each subject of pkg/words/terms.json the emblem of its chosen step.
 // xtask/answers/lists.mjs makes the lists that derive from the answers.
 
 import { readFileSync, writeFileSync } from "node:fs";
@@ -9,6 +9,7 @@ import { reportingErrors } from "./answers/parse.mjs";
 import { emblem } from "./emblem.mjs";
 import { problemsOf, readChapter } from "./picture.mjs";
 
+const [folder] = process.argv.slice(2);
 const read = (path) => readFileSync(new URL(`../${path}`, import.meta.url), "utf8");
 
 /** Ends the build with the position of a mistake in the model or its run. @param {import("../www/core/search-terms.js").Subject} subject */
@@ -17,7 +18,7 @@ function thumbnailOf({ id, protocol, picture }) {
     return emblem(picture);
   } catch (error) {
     if (error instanceof Error) throw error;
-    const model = `subjects/${id}/model.py`;
+    const model = `content/subjects/${id}/model.py`;
     const [problem] = protocol === "written" ? problemsOf(read(model)) : [];
     const { line, column, message } = problem ?? error;
     const file = problem ? model : `scenarios/${picture.scenario}.txt`;
@@ -27,17 +28,16 @@ function thumbnailOf({ id, protocol, picture }) {
 }
 
 const thumbnails = {};
-for (const { subjects } of JSON.parse(read("words/terms.json")).families)
+for (const { subjects } of JSON.parse(readFileSync(join(folder, "words/terms.json"), "utf8")).families)
   for (const subject of subjects) thumbnails[subject.id] = thumbnailOf(subject);
 
-const lessons = read("course/ORDER")
+const lessons = read("content/course/ORDER")
   .trim()
   .split("\n")
-  .flatMap((name) => readChapter(read(`course/${name}.txt`)).items)
+  .flatMap((name) => readChapter(read(`content/course/${name}.txt`)).items)
   .filter(({ task }) => task.lesson)
   .map(({ id, title, about, task }) => JSON.stringify({ id, title, about, scenario: task.lesson.scenario }));
 
-const [folder] = process.argv.slice(2);
 writeFileSync(join(folder, "thumbnails.json"), `${JSON.stringify(thumbnails, null, 1)}\n`);
 await reportingErrors(() => answerLists().forEach(([name, text]) => writeFileSync(join(folder, name), text)));
 writeFileSync(join(folder, "lessons.json"), `[\n${lessons.join(",\n")}\n]\n`);

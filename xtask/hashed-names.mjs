@@ -24,12 +24,13 @@ const hashOf = (value, digits) => createHash("sha256").update(JSON.stringify(val
  */
 export function surroundings(gluePath) {
   const pkg = dirname(gluePath);
-  const sources = ["scenarios", "course", "words"].flatMap((folder) =>
-    readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
+  const textsIn = (/** @type {string} */ home, /** @type {string} */ folder) =>
+    readdirSync(join(home, folder), { recursive: true, encoding: "utf8" })
       .map((name) => `${folder}/${name.replaceAll("\\", "/")}`)
-      .filter((path) => /\/(\w[\w.-]*\.(txt|json)|ORDER)$/.test(path)),
-  );
-  const built = [...LISTS, "programs/traces.js", "modules/LICENSES.txt"];
+      .filter((path) => /\/(\w[\w.-]*\.(txt|json)|ORDER)$/.test(path))
+      .sort();
+  const built = [...LISTS, ...textsIn(pkg, "course"), ...textsIn(pkg, "words")];
+  built.push("programs/traces.js", "THIRD-PARTY-LICENSES.txt");
   // The index has a checksum of every model.
   built.push("subjects/index.json");
   const read = (/** @type {string} */ folder) => (/** @type {string} */ path) => [
@@ -38,7 +39,7 @@ export function surroundings(gluePath) {
   ];
   return {
     core: /\bbuild_[\da-f]+\b/.exec(readFileSync(gluePath, "utf8"))?.[0],
-    texts: [...sources.toSorted().map(read(root)), ...built.map(read(pkg))],
+    texts: [...textsIn(root, "scenarios").map(read(root)), ...built.map(read(pkg))],
   };
 }
 

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { readChapter } from "./picture.mjs";
 
 /** @param {string} name */
-const read = (name) => readFileSync(new URL(`../course/${name}`, import.meta.url), "utf8");
+const read = (name) => readFileSync(new URL(`../content/course/${name}`, import.meta.url), "utf8");
 
 const chapters = read("ORDER")
   .trim()

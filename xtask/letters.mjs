@@ -6,7 +6,7 @@ import { gzipSync } from "node:zlib";
 import { LISTS, root } from "./replace.mjs";
 
 /** The licences of all dependencies. */
-export const LICENCES = "pkg/modules/LICENSES.txt";
+export const LICENCES = "pkg/THIRD-PARTY-LICENSES.txt";
 
 /** Every file of a folder whose name ends so, by its path. */
 const files = (folder, end) =>
@@ -24,7 +24,7 @@ export function scenarioTexts() {
 export const frozenRuns = () => files("scenarios/frozen", ".json");
 
 /** The paths of what the core says in other languages. */
-export const wordTables = () => files("words/zh", ".json");
+export const wordTables = () => files("pkg/words/zh", ".json");
 
 /** Everything that www/single-file/files.js can be asked for. @param {(path: string) => boolean} [isWanted] */
 export function packedFiles(isWanted = () => true) {
@@ -32,9 +32,9 @@ export function packedFiles(isWanted = () => true) {
   // protocol's code.
   const modules = files("pkg", ".wasm").filter((path) => !/^pkg\/(programs\/|modules\/|part_render)/.test(path));
   const packed = new Map(modules.filter(isWanted).map((path) => [path, readFileSync(join(root, path))]));
-  const lists = ["words/terms.json", ...LISTS.map((name) => `pkg/${name}`)];
+  const lists = ["pkg/words/terms.json", ...LISTS.map((name) => `pkg/${name}`)];
   const others = [
-    ...files("course", ""),
+    ...files("pkg/course", ""),
     ...wordTables(),
     ...frozenRuns(),
     ...files("pkg/subjects", ".json"),

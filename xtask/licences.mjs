@@ -1,4 +1,4 @@
-// Writes LICENSE-THIRD-PARTY: `node xtask/licences.mjs`. The file is committed, so that a build needs no cargo-about.
+// Writes pkg/THIRD-PARTY-LICENSES.txt: `node xtask/licences.mjs`. The file is committed, so that a build needs no cargo-about.
 
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
@@ -49,4 +49,4 @@ for (const { id, text, used_by } of licenses.toSorted((one, other) => other.used
 const texts = [...sections.values()].map(
   ({ id, text, credits }) => `==== ${id}\n\n${[...credits].sort().join("\n")}\n\n${text}`,
 );
-writeFileSync(join(root, "LICENSE-THIRD-PARTY"), `${[HEAD, ...texts, "==== JavaScript", notice()].join("\n\n")}\n`);
+writeFileSync(join(root, "pkg/THIRD-PARTY-LICENSES.txt"), `${[HEAD, ...texts, "==== JavaScript", notice()].join("\n\n")}\n`);

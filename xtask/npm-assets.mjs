@@ -31,11 +31,11 @@ export function forBundlers(folder, site) {
     .map((name) => [`pkg/subjects/${name}`, readFileSync(`${folder}/subjects/${name}`, "utf8")]);
   scenarios.set("subjects", Object.fromEntries(models));
   // A comparison offers the subjects by their names.
-  const terms = JSON.parse(readFileSync(new URL("../words/terms.json", import.meta.url), "utf8"));
+  const terms = JSON.parse(readFileSync(`${folder}/words/terms.json`, "utf8"));
   const subjects = JSON.stringify(terms, ["families", "subjects", "id", "protocol", "name", "en", "zh"]);
   const words = [
     ...[...wordTables(), ...frozenRuns()].map((path) => [path, `../../${path}`]),
-    ["words/terms.json", "./terms.json"],
+    ["pkg/words/terms.json", "./terms.json"],
   ];
   const assets = `
     export const MODULES = {${table(modules.map((name) => [`pkg/${name}`, `../${name}`]))}};

@@ -48,5 +48,7 @@ async function optimised(input) {
   module.runPasses(["reorder-functions-by-name", "strip-target-features", "strip-producers"]);
   const output = module.emitBinary();
   module.dispose();
+  // Compiling checks the module, and names the first fault.
+  await WebAssembly.compile(output);
   return output;
 }

@@ -15,7 +15,7 @@ const SHEETS = [
 const GAP = 8;
 
 const [out, executablePath, ...named] = process.argv.slice(2);
-const subjects = JSON.parse(readFileSync(join(root, "words/terms.json"), "utf8")).families.flatMap(
+const subjects = JSON.parse(readFileSync(join(root, "pkg/words/terms.json"), "utf8")).families.flatMap(
   (family) => family.subjects,
 );
 const asked = named

@@ -39,13 +39,13 @@ for (const { id } of JSON.parse(read("pkg/scenarios.json"))) {
     go: (playground) => ({ nowMs: goToMoment(playground) }),
   });
 }
-for (const name of read("course/ORDER").split("\n").filter(Boolean)) {
+for (const name of read("content/course/ORDER").split("\n").filter(Boolean)) {
   for (const {
     id,
     title,
     about,
     task: { lesson, challenge, exercise },
-  } of readChapter(read(`course/${name}.txt`)).items) {
+  } of readChapter(read(`content/course/${name}.txt`)).items) {
     pictured.set(id, {
       file: `l/${id}`,
       open: () =>

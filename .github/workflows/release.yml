@@ -80,7 +80,7 @@ jobs:
           bin: consensus-playground
           target: ${{ matrix.target }}
           locked: true
-          include: README.md,LICENSE-MIT,LICENSE-APACHE,LICENSE-THIRD-PARTY
+          include: README.md,LICENSE-MIT,LICENSE-APACHE,pkg/THIRD-PARTY-LICENSES.txt
           leading-dir: true
           checksum: sha256
           # Only the last job may write to the release.

@@ -12,7 +12,7 @@ import { startCore } from "./markdown.js";
 import { searchTable } from "./table.js";
 
 /**
- * @import { Subject } from "../../src/page/render.js"
+ * @import { Subject } from "../../crates/web/types/render.js"
  * @import { Source } from "../../www/embed/attributes.js"
  * @import { Style } from "./figures.js"
  * @typedef {{svg: string, width: number, height: number}} Picture

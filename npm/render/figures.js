@@ -18,7 +18,7 @@ import { figureFailures } from "./failures.js";
 import { openTable } from "./table.js";
 
 /**
- * @import { Subject } from "../../src/page/render.js"
+ * @import { Subject } from "../../crates/web/types/render.js"
  * @import { Drawing } from "../../www/drawing/framing.js"
  * @typedef {import("./options.js").Look & {width: number, measurer: import("../../www/drawing/text.js").TextMeasurer,
  *   isOpening?: boolean, isBare?: boolean, hidesIdleNodes?: boolean}} Style without `at`, `isOpening` selects the step at which an element opens

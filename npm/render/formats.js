@@ -34,7 +34,7 @@ const SVG = {
 /** @param {Options} options */
 export const formatOf = ({ format, fonts }) => (format === "svg" ? SVG : canvasFormat(format, fonts));
 
-/** @param {import("../../src/page/render.js").Subject} subject @param {DrawOptions} options @param {Format} format */
+/** @param {import("../../crates/web/types/render.js").Subject} subject @param {DrawOptions} options @param {Format} format */
 export async function draw(subject, options, { measurer, encode, followReader }) {
   const { attributes, isDocument, isOpening, width, animate, slides } = options;
   // An element's height includes its controls.

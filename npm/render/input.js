@@ -9,7 +9,7 @@ import { decode, unpacked } from "../../www/lib/file-text.js";
 import { InputError, warn } from "./errors.js";
 
 /**
- * @import { DocumentRun, Subject } from "../../src/page/render.js"
+ * @import { DocumentRun, Subject } from "../../crates/web/types/render.js"
  * @typedef {{document: DocumentRun[], bytes: Buffer, encoding: string, text: string}} Markdown
  */
 

@@ -9,11 +9,11 @@ import { FailedCheck, InputError, located, warn } from "./errors.js";
 import { checkFigure, isBands } from "./figures.js";
 import { draw, formatOf } from "./formats.js";
 import { readModule } from "./input.js";
-import { asImage, dataUrl, hasPoster, withPoster } from "./markup.js";
+import { asElement, asImage, dataUrl, hasPoster, withPoster } from "./markup.js";
 import { WIDTH } from "./options.js";
 
 /**
- * @import { DocumentRun } from "../../src/page/render.js"
+ * @import { DocumentRun } from "../../crates/web/types/render.js"
  * @import { Unmet } from "./expectations.js"
  * @import { Edit } from "./markup.js"
  *
@@ -23,6 +23,7 @@ import { WIDTH } from "./options.js";
  * @property {URL | string} [site] the playground that posters link to; without it they are no links
  * @property {import("./options.js").Attributes} [attributes] for runs that have none of their own
  * @property {boolean} [isOpening] true to draw the step at which a run opens, in place of its title's
+ * @property {boolean} [hasNoPosters] true to write the elements alone
  * @property {number} [width]
  * @property {number} [narrowWidth] of a second drawing for phones, which is written into the text
  * @property {string} [format]
@@ -64,6 +65,11 @@ export async function convertMarkdown(original, settings) {
         report(await located(place, () => checkFigure(run.subject)));
         continue;
       }
+      if (settings.hasNoPosters) {
+        report(await located(place, () => checkFigure(run.subject)));
+        edits.push(...asElement(run, shownAttributes(run.subject, settings)));
+        continue;
+      }
       const { content, attributes, unmet, ...poster } = await located(place, () => drawPoster(run, settings, encoder));
       report(unmet);
       const name = pictureName?.(pictures.length + 1);
@@ -91,24 +97,37 @@ export async function convertMarkdown(original, settings) {
  */
 async function drawPoster({ subject, isElement }, settings, encoder) {
   const { site, attributes = {}, width = WIDTH.picture, narrowWidth, animate } = settings;
-  // Frameworks write `:at` or `[at]` for a computed value.
-  const own = Object.fromEntries(subject.options.map(([name, value]) => [name.replaceAll(/^.*[:[]|]$/g, ""), value]));
+  const own = ownAttributes(subject);
   const { autoplay, poster } = readAttributes((name) => own[name] ?? null);
   // An `at` would skip a part of what plays, or leave the step of the author's own poster.
   const isOpening = settings.isOpening || (isElement && (autoplay || poster !== null || "at" in own));
   const options = { attributes, isDocument: true, isOpening, width, animate };
   const { contents, alt, address, step, unmet } = await draw(subject, options, encoder);
   const narrow = narrowWidth && (await draw(subject, { ...options, width: narrowWidth }, encoder));
-  const { lang = "en", view } = attributes;
-  const shown = isBands(subject) ? { lang } : { at: isOpening ? undefined : step?.toString(), view, lang };
   return {
     content: contents[0],
     alt,
     narrow: narrow && dataUrl(narrow.contents[0]),
     link: site && new URL(address, site).href,
-    attributes: Object.fromEntries(Object.entries(shown).filter(([name]) => !(name in own))),
+    attributes: shownAttributes(subject, settings, isOpening ? undefined : step?.toString()),
     unmet,
   };
+}
+
+/** Frameworks write `:at` or `[at]` for a computed value. @param {DocumentRun["subject"]} subject */
+const ownAttributes = ({ options }) =>
+  Object.fromEntries(options.map(([name, value]) => [name.replaceAll(/^.*[:[]|]$/g, ""), value]));
+
+/**
+ * The attributes that an element needs beside its own, to follow the settings and to open at a step.
+ * @param {DocumentRun["subject"]} subject
+ * @param {Settings} settings
+ * @param {string} [at]
+ */
+function shownAttributes(subject, { attributes: { lang = "en", view } = {} }, at) {
+  const own = ownAttributes(subject);
+  const shown = isBands(subject) ? { lang } : { at, view, lang };
+  return Object.fromEntries(Object.entries(shown).filter(([name]) => !(name in own)));
 }
 
 /** Reads the file that an element's `module` names, if it lies beside the document. @param {DocumentRun} run @param {string} document */

@@ -3,7 +3,7 @@
 import { blockAttributes } from "../../www/embed/block.js";
 
 /**
- * @import { DocumentRun } from "../../src/page/render.js"
+ * @import { DocumentRun } from "../../crates/web/types/render.js"
  * @typedef {{start: number, end: number, text: string}} Edit offsets count UTF-16 units
  *
  * @typedef {object} Poster
@@ -56,6 +56,20 @@ export const hasPoster = ({ isElement, posterAt, end }, original) =>
 
 /** A Markdown image in place of a run. @param {DocumentRun} run @param {Poster} poster @returns {Edit} */
 export const asImage = ({ start, end, padding }, poster) => ({ start, end, text: padding.join(markdownImage(poster)) });
+
+/**
+ * Turns a block into an element without a poster, or adds attributes to an element.
+ * @param {DocumentRun} run
+ * @param {Record<string, string | undefined>} attributes
+ * @returns {Edit[]}
+ */
+export function asElement({ start, end, isElement, isBlock, padding, subject }, attributes) {
+  const afterName = start + `<${ELEMENT}`.length;
+  if (isElement) return [{ start: afterName, end: afterName, text: attributeList(attributes) }];
+  if (!isBlock) return [];
+  const list = attributeList({ ...blockAttributes(subject.value), ...attributes });
+  return [{ start, end, text: padding.join(`<${ELEMENT}${list}></${ELEMENT}>`) }];
+}
 
 /**
  * Turns a block into an element with a poster, puts a poster into an element, or replaces a frame by its picture.

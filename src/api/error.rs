@@ -29,7 +29,7 @@ pub enum ErrorKind {
     Search,
     /// A history cannot be read, or there is no consistency model of that name.
     History,
-    /// The [`Sheet`](super::protocol::Sheet) of your own protocol, or a module, cannot be used.
+    /// The [`Descriptor`](super::protocol::Descriptor) of your own protocol, or a module, cannot be used.
     Protocol,
 }
 

@@ -6,8 +6,8 @@
 //! - Handlers must be deterministic: take time, timers and random numbers from the [`Context`].
 //! - A search takes two states with the same hash for equal, so `Hash` must cover every field that a
 //!   handler reads.
-//! - Rules, timers, invariants and kinds of message are numbered by their index in the [`Sheet`]. A number
-//!   beyond its list panics.
+//! - Rules, timers, invariants and kinds of message are numbered by their index in the [`Descriptor`]. A
+//!   number beyond its list panics.
 //!
 //! # Example
 //!
@@ -43,7 +43,7 @@
 //!     type Message = Message;
 //!     type Ghost = ();
 //!
-//!     const SHEET: &'static Sheet = &Sheet {
+//!     const DESCRIPTOR: &'static Descriptor = &Descriptor {
 //!         id: "election",
 //!         title: "One round of an election",
 //!         source: "",
@@ -172,8 +172,8 @@ pub use crate::model::view::{
 pub use crate::protocol::symmetry::{Renaming, Symmetry};
 pub use crate::protocol::tolerance::{FaultKind, Tolerance};
 pub use crate::protocol::{
-    Answer, Cluster, CommandKind, Context, Execution, Invariant, MessageKind, Protocol, Reply,
-    Request, Rule, Setting, SettingRange, Sheet, TimerKind, Tone,
+    Answer, Cluster, CommandKind, Context, Descriptor, Execution, Invariant, MessageKind, Protocol,
+    Reply, Request, Rule, Setting, SettingRange, TimerKind, Tone,
 };
 
 use super::{Error, ErrorKind};
@@ -181,22 +181,23 @@ use crate::protocol::Definition;
 use crate::protocols;
 use crate::world::REQUEST_KIND;
 
-/// What a scenario needs to run `P`, if the simulator can represent its sheet.
+/// What a scenario needs to run `P`, if the simulator can represent its descriptor.
 pub(super) fn definition<P: Protocol>() -> Result<Definition, Error> {
-    let sheet = P::sheet();
-    match sheet_problem(sheet) {
-        Some(problem) => {
-            Err(Error::new(ErrorKind::Protocol, format!("the sheet of “{}”: {problem}", sheet.id)))
-        }
+    let descriptor = P::descriptor();
+    match descriptor_problem(descriptor) {
+        Some(problem) => Err(Error::new(
+            ErrorKind::Protocol,
+            format!("the descriptor of “{}”: {problem}", descriptor.id),
+        )),
         None => Ok(Definition::native::<P>()),
     }
 }
 
-fn sheet_problem(sheet: &Sheet) -> Option<String> {
-    if protocols::find(sheet.id).is_some() {
+fn descriptor_problem(descriptor: &Descriptor) -> Option<String> {
+    if protocols::find(descriptor.id).is_some() {
         return Some("a built-in protocol has this id; expected another".to_owned());
     }
-    let (nodes, (fewest, most)) = (sheet.nodes_default, sheet.nodes_range);
+    let (nodes, (fewest, most)) = (descriptor.nodes_default, descriptor.nodes_range);
     if !(1 <= fewest && fewest <= nodes && nodes <= most && most <= NODES_MAX) {
         return Some(format!(
             "nodes_default is {nodes} and nodes_range is ({fewest}, {most}); expected a default within \
@@ -206,13 +207,17 @@ fn sheet_problem(sheet: &Sheet) -> Option<String> {
     // Sets of rules and of timers are 64 bits, other indices a byte; the last kinds of message are the
     // clients'.
     let lists: [(&str, Vec<&str>, u8); 7] = [
-        ("ids", vec![sheet.id], 1),
-        ("rules", sheet.rules.iter().map(|rule| rule.id).collect(), 64),
-        ("timers", sheet.timers.iter().map(|timer| timer.name).collect(), 64),
-        ("messages", sheet.messages.iter().map(|kind| kind.name).collect(), REQUEST_KIND),
-        ("invariants", sheet.invariants.iter().map(|invariant| invariant.id).collect(), u8::MAX),
-        ("settings", sheet.settings.iter().map(|setting| setting.id).collect(), u8::MAX),
-        ("commands", sheet.commands.iter().map(|command| command.name).collect(), u8::MAX),
+        ("ids", vec![descriptor.id], 1),
+        ("rules", descriptor.rules.iter().map(|rule| rule.id).collect(), 64),
+        ("timers", descriptor.timers.iter().map(|timer| timer.name).collect(), 64),
+        ("messages", descriptor.messages.iter().map(|kind| kind.name).collect(), REQUEST_KIND),
+        (
+            "invariants",
+            descriptor.invariants.iter().map(|invariant| invariant.id).collect(),
+            u8::MAX,
+        ),
+        ("settings", descriptor.settings.iter().map(|setting| setting.id).collect(), u8::MAX),
+        ("commands", descriptor.commands.iter().map(|command| command.name).collect(), u8::MAX),
     ];
     lists.iter().find_map(|(list, names, most)| {
         if names.len() > usize::from(*most) {

@@ -5,9 +5,10 @@ use std::fmt;
 use super::protocol::{self, NodeView, Protocol};
 use super::{Error, ErrorKind};
 use crate::model::ids::NodeId;
-use crate::page::session::Session;
 use crate::scenario::line_reader::Line;
+use crate::scenario::link::{self, Link};
 use crate::scenario::{Scenario, Step, expect, presets, run, text, transcript};
+use crate::timeline::{BranchId, Moment, Timeline};
 use crate::world::World;
 use stdx::Say;
 
@@ -52,10 +53,10 @@ impl Run {
     }
 
     /// As [`Run::parse`], for a scenario of your own protocol. Its first line is `protocol` and the `id` of
-    /// the protocol's [`Sheet`](protocol::Sheet). [`protocol`] has an example.
+    /// the protocol's [`Descriptor`](protocol::Descriptor). [`protocol`] has an example.
     ///
     /// # Errors
-    /// As [`Run::parse`]; or the sheet has the id of a built-in protocol, or exceeds a limit.
+    /// As [`Run::parse`]; or the descriptor has the id of a built-in protocol, or exceeds a limit.
     pub fn parse_with<P: Protocol>(text: &str) -> Result<Run, Error> {
         let definition = protocol::definition::<P>()?;
         let (scenario, lines) = text::parse_native(text, definition).map_err(Error::syntax)?;
@@ -94,10 +95,14 @@ impl Run {
     /// # Errors
     /// The link is damaged, or one of its steps is impossible.
     pub fn from_link(link: &str) -> Result<Run, Error> {
-        let session =
-            Session::from_link(link).map_err(|error| Error::new(ErrorKind::Link, error.message))?;
-        let mut run = Run::replayed(session.timeline().scenario().clone())?;
-        run.warnings.extend(session.divergence().map(ToString::to_string));
+        let Link { scenario, recorded } = link::decode(link).map_err(link_error)?;
+        let difference = match recorded {
+            Some(recorded) => Timeline::open_recorded(scenario.clone(), &recorded).map(|it| it.1),
+            None => Timeline::open(scenario.clone()).map(|_| None),
+        };
+        let difference = difference.map_err(link_error)?;
+        let mut run = Run::replayed(scenario)?;
+        run.warnings.extend(difference.as_ref().map(ToString::to_string));
         Ok(run)
     }
 
@@ -192,7 +197,7 @@ impl Run {
 
     /// The invariants that became false, the earliest first.
     pub fn violations(&self) -> Vec<Violation> {
-        let invariants = self.world.sheet().invariants;
+        let invariants = self.world.descriptor().invariants;
         let violations = self.world.violations().iter().map(|violation| Violation {
             invariant: invariants[usize::from(violation.invariant)].id.to_owned(),
             reason: violation.why.to_string(),
@@ -228,16 +233,22 @@ impl Run {
     /// The run is too long for a link, or it is a run of your own [`Protocol`].
     pub fn link(&self) -> Result<String, Error> {
         if self.scenario.is_native() {
-            let id = self.scenario.sheet().id;
+            let id = self.scenario.descriptor().id;
             let message = format!(
                 "a run of “{id}” has no link, because the page cannot load a protocol that is defined in \
                  your program; expected a built-in protocol or `protocol written`. `Run::text` replays it"
             );
             return Err(Error::new(ErrorKind::Link, message));
         }
-        let link = Session::from_text(&self.text()).and_then(|session| session.link(true));
-        link.map_err(|error| Error::new(ErrorKind::Link, error.message))
+        let timeline = Timeline::open(self.scenario.clone()).map_err(link_error)?;
+        let end = Moment { branch: BranchId(0), index: timeline.length(BranchId(0)) };
+        let link = timeline.link(self.scenario.clone(), end, u64::MAX);
+        link.map_err(|message| Error::new(ErrorKind::Link, message))
     }
+}
+
+fn link_error(error: impl Say) -> Error {
+    Error::new(ErrorKind::Link, error.said())
 }
 
 impl fmt::Debug for Run {

@@ -85,7 +85,8 @@ impl Search<'_> {
         let view = search.view();
         let counterexample = match search.run().map_err(failed)? {
             Some(found) => {
-                let scenario = explore::tell(search.scenario(), &found).map_err(failed)?.scenario;
+                let scenario =
+                    explore::counterexample_of(search.scenario(), &found).map_err(failed)?.scenario;
                 Some(Counterexample {
                     reason: view.why.unwrap_or_default().to_string(),
                     run: Run::replayed(scenario)?,

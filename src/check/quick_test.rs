@@ -167,7 +167,7 @@ fn run_without_faults(scenario: &Scenario, deadline: Deadline<'_>) -> Tested {
     let run = Timeline::open(sample_run(scenario.clone()))
         .map_err(|error| Conclusion::violated("replay", error.said()))?;
     let end = run.world_at(BranchId(0), run.length(BranchId(0)));
-    let mut caveats = end.coverage().caveats(end.sheet(), &scenario.config, RuleSet(0));
+    let mut caveats = end.coverage().caveats(end.descriptor(), &scenario.config, RuleSet(0));
     let is_of_handlers = |caveat: &Caveat| caveat.kind == "handlers";
     let is_idle = caveats.iter().any(|caveat| is_of_handlers(caveat) && caveat.inconclusive);
     let has_liveness = !scenario.config.has_only_invariants();

@@ -19,7 +19,7 @@ pub(crate) type Stop<'a> = &'a dyn Fn() -> Option<Phrase>;
 
 /// Follows a run until a goal is met. A goal has stages, each of which must be met at a later step than the
 /// one before; the conditions of a stage must hold at once.
-pub(crate) struct Tracker {
+pub struct Tracker {
     stages: Vec<Vec<String>>,
     from: u64,
     progress: Option<Progress>,
@@ -73,7 +73,7 @@ impl Tracker {
     }
 
     /// Checks the steps up to the present one, for about so many units of work. False if steps are left.
-    pub(crate) fn advance(&mut self, timeline: &Timeline, work: u64) -> Result<bool, Phrase> {
+    pub fn advance(&mut self, timeline: &Timeline, work: u64) -> Result<bool, Phrase> {
         let (Moment { branch, index }, scenario) = (timeline.cursor(), timeline.scenario());
         let is_on_branch = |it: &Progress| {
             timeline.passes(branch, Moment { branch: it.branch, index: it.world.step() })
@@ -102,7 +102,7 @@ impl Tracker {
     }
 
     /// The step that met the goal, as far as [`Tracker::advance`] has looked, up to the present step.
-    pub(crate) fn reached_at(&self, timeline: &Timeline) -> Option<u64> {
+    pub fn reached_at(&self, timeline: &Timeline) -> Option<u64> {
         let at = self.progress.as_ref().filter(|it| it.is_reached())?.world.step();
         (at <= timeline.cursor().index).then_some(at)
     }

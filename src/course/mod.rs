@@ -4,7 +4,7 @@
 //! question calls right, or the goal that an exercise sets is no longer so. And no author should have to
 //! be believed.
 //!
-//! **Method.** A chapter is a text (`course/*.txt`, read by [`parse()`]). A lesson is a shipped scenario and
+//! **Method.** A chapter is a text (`content/course/*.txt`, read by [`parse()`]). A lesson is a shipped scenario and
 //! sentences, each bound to a moment of its run, counted in actions; what a sentence claims stands beside
 //! it in the words of a scenario's `expect`. A question asks for a prediction: each of its choices carries
 //! a condition, and right is the one whose condition holds when the run has got there, so no key is
@@ -18,7 +18,7 @@ mod condition;
 mod goal;
 mod hint;
 mod parse;
-pub(crate) mod play;
+pub mod play;
 mod quiz;
 mod reasons;
 #[cfg(not(target_arch = "wasm32"))]
@@ -35,7 +35,7 @@ pub use reasons::{StepReason, reasons};
 #[cfg(not(target_arch = "wasm32"))]
 pub use verify::{Complaint, validate_blocks, verify, verify_blocks};
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) use verify::{Finding, verify_challenges, verify_item};
+pub use verify::{Finding, verify_challenges, verify_item};
 
 use serde::Serialize;
 
@@ -53,7 +53,7 @@ pub mod bounds {
 
 /// A text in every language that the page speaks; the reader refuses a chapter that lacks one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Words {
     /// English.
     pub en: String,
@@ -74,7 +74,7 @@ impl Words {
 
 /// Lessons and challenges about one thing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Chapter {
     /// Its name in addresses and in what a page remembers.
     pub id: String,
@@ -86,7 +86,7 @@ pub struct Chapter {
 
 /// A lesson or a challenge.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Item {
     /// Its name in addresses and in what a page remembers.
     pub id: String,
@@ -103,7 +103,7 @@ pub struct Item {
 
 /// The content of an item.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub enum Task {
     /// Something to be told.
@@ -116,7 +116,7 @@ pub enum Task {
 
 /// A task of the course: see [`assignment`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Exercise {
     /// The teacher's text, followed by the item's name, title and instruction as directives.
     pub program: String,
@@ -127,7 +127,7 @@ pub struct Exercise {
 
 /// A run that is told sentence by sentence.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Lesson {
     /// The shipped scenario that is played.
     pub scenario: String,
@@ -137,7 +137,7 @@ pub struct Lesson {
 
 /// A sentence and the moment that it is about.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Step {
     /// The moment, in actions from the beginning of the run.
     pub at: u64,
@@ -156,7 +156,7 @@ pub struct Step {
 
 /// A prediction that is asked for.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Question {
     /// The line on which it is asked.
     #[serde(skip)]
@@ -169,7 +169,7 @@ pub struct Question {
 
 /// A prediction.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Choice {
     /// Its text.
     pub say: Words,
@@ -179,7 +179,7 @@ pub struct Choice {
 
 /// Something that a learner is to bring about.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Challenge {
     /// The scenario from whose end it begins.
     pub start: String,

@@ -21,7 +21,7 @@ const WRITES_MAX: usize = 3;
 
 /// The subject of a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub enum QuizKind {
     /// The next node to become a leader.
@@ -34,7 +34,7 @@ pub enum QuizKind {
 
 /// A question about the future of a run, valid while nobody interferes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Quiz {
     /// Its subject.
     pub kind: QuizKind,

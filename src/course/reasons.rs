@@ -17,7 +17,7 @@ const STEPS_MAX: usize = 100;
 
 /// The reason for one step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct StepReason {
     /// The number of actions up to the end of the step.
@@ -54,7 +54,7 @@ pub(super) fn lasting_facts(world: &World, node: NodeId) -> Vec<Field> {
 fn effect(world: &mut World, pace: Pace, step: &Step) -> Option<(StepReason, Vec<Phrase>)> {
     let before = world.clone();
     run::step(world, pace, step).ok()?;
-    let (last, sheet) = (world.last(), world.sheet());
+    let (last, descriptor) = (world.last(), world.descriptor());
     let mut reason = StepReason::default();
     if let Some(node) = last.touched {
         let facts = |world| [lasting_facts(world, node), world.node_view(node).volatile].concat();
@@ -67,9 +67,10 @@ fn effect(world: &mut World, pace: Pace, step: &Step) -> Option<(StepReason, Vec
         }
     }
     let sent = last.sent.iter().filter_map(|id| world.message(*id));
-    reason.sent = sent.map(|message| kind_name(sheet, message.kind)).collect();
+    reason.sent = sent.map(|message| kind_name(descriptor, message.kind)).collect();
     reason.sent.dedup();
-    reason.missed = last.missed.iter().map(|rule| sheet.rules[usize::from(rule.0)].id).collect();
+    reason.missed =
+        last.missed.iter().map(|rule| descriptor.rules[usize::from(rule.0)].id).collect();
     let labels = last.sent.iter().filter_map(|id| world.message_label(*id));
     Some((reason, labels.map(|label| label.detail()).collect()))
 }

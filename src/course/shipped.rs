@@ -2,7 +2,7 @@
 
 use include_dir::{Dir, include_dir};
 
-static COURSE: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/course");
+static COURSE: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/content/course");
 
 /// The folder with all of them.
 pub fn folder() -> &'static Dir<'static> {

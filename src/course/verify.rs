@@ -39,7 +39,7 @@ pub fn verify(chapter: &Chapter) -> Vec<Complaint> {
 }
 
 /// A claim that is false or was not checked, and its line.
-pub(crate) struct Finding {
+pub struct Finding {
     pub line: u32,
     pub conclusion: Conclusion,
 }
@@ -62,7 +62,7 @@ impl From<Finding> for Complaint {
 }
 
 /// Like [`verify`], for one item. Only a challenge can be stopped.
-pub(crate) fn verify_item(item: &Item, stop: Stop<'_>) -> Vec<Finding> {
+pub fn verify_item(item: &Item, stop: Stop<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     let mut complain = |line, message: Phrase| {
         let is_stopped = matches!(item.task, Task::Challenge(_)) && stop().is_some();
@@ -196,7 +196,7 @@ pub fn verify_blocks(scenario: &Scenario) -> Vec<Complaint> {
 }
 
 /// Like [`verify_blocks`], and tells a failure from a challenge that was not checked.
-pub(crate) fn verify_challenges(scenario: &Scenario, stop: Stop<'_>) -> Vec<Finding> {
+pub fn verify_challenges(scenario: &Scenario, stop: Stop<'_>) -> Vec<Finding> {
     let play = match Play::read(scenario) {
         Ok(play) => play,
         Err(TextError { line, message, .. }) => return vec![Finding::new(line, message, false)],

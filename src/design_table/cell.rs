@@ -1,4 +1,5 @@
-//! Makes the search of a cell. The parsers of scenarios and requests check every line.
+//! Builds the scenario and the search options for each cell of a table of designs. The ordinary parsers for
+//! scenarios and search options validate every line.
 
 use stdx::conclusion::Outcome;
 use stdx::{Phrase, phrase};
@@ -8,7 +9,7 @@ use crate::explore::{
     Budget, NO_DEFAULT_FAULTS, Plan, Properties, Request, kind_of_offer, searchable,
 };
 use crate::model::budget::BudgetedEvent;
-use crate::protocols::written::examples;
+use crate::protocols::python::examples;
 use crate::scenario::line_reader::{Line, Parsed};
 use crate::scenario::{Scenario, TextError, read_budget, text};
 
@@ -17,18 +18,19 @@ pub(super) struct Cell {
     pub design: usize,
     pub circumstance: usize,
     pub scenario: Scenario,
-    /// The lines of a [`Request`].
+    /// The options of the search, one per line, in the text format of a [`Request`].
     pub request: String,
     pub budget: Budget,
-    /// True if options name the events that may happen.
+    /// True if search options such as `allow` or `silent` restrict which events may happen.
     pub is_narrowed: bool,
-    /// True if a property is judged on one schedule from each state.
+    /// True if a progress property is checked by following a single schedule from each state, rather than
+    /// all.
     pub looks_ahead: bool,
     pub expected: Option<Outcome>,
 }
 
 impl Table {
-    /// The cells in row order. No search takes more than `states_max` states.
+    /// Builds all cells, row by row. Each cell's search is limited to at most `states_max` states.
     pub(super) fn cells(&self, states_max: u64) -> Result<Vec<Cell>, TableError> {
         let columns = self.circumstances.len();
         let cell = |index| self.cell(index / columns, index % columns, states_max);
@@ -39,10 +41,9 @@ impl Table {
             .map_err(|error| TableError { error, is_in_source: self.is_in_source })
     }
 
-    /// The request of the cell whose run has this title, with the whole budget in one line. A changed run
-    /// has a mark before its title.
-    #[cfg(any(test, target_arch = "wasm32"))]
-    pub(crate) fn request_of(&self, title: &str, states_max: u64) -> Option<String> {
+    /// The search options of the cell whose counterexample has this title, with the total budget on one line.
+    /// The title may have a prefix, which marks an edited run. `None` if no cell matches.
+    pub fn request_of(&self, title: &str, states_max: u64) -> Option<String> {
         let columns = self.circumstances.len();
         let places = (0..self.designs.len() * columns).map(|it| (it / columns, it % columns));
         let named = places.filter_map(|(row, column)| {
@@ -75,10 +76,11 @@ impl Table {
         if let Some((rule, _)) =
             switches(&scenario).find(|(rule, is_on)| *is_on && is_off_here(*rule))
         {
-            let id = scenario.sheet().rules[usize::from(rule.0)].id;
+            let id = scenario.descriptor().rules[usize::from(rule.0)].id;
             return Err(of_cell(phrase!("the step `rule {0} on` would undo its `without`", id)));
         }
-        // Otherwise a column “No faults” would have the crash of the default budget.
+        // If the table names faults itself, drop the default budget's crash, or a column “No faults” would
+        // have it.
         if scenario.budget.or(scenario.config.declared_budget()).is_none() && self.names_a_fault() {
             set(&mut request, NO_DEFAULT_FAULTS, "").map_err(of_cell)?;
         }
@@ -111,14 +113,14 @@ impl Table {
                 || *silent_timers != 0
                 || *asks_leaders
                 || *is_timely
-                || !request.plan.has_usual_offers(scenario.sheet()),
+                || !request.plan.has_usual_offers(scenario.descriptor()),
             looks_ahead: properties.answered || properties.unrepaired || properties.converged,
             scenario,
             expected,
         })
     }
 
-    /// The table's scenario, with these lines at the end of its header.
+    /// The table's starting scenario, with the header lines `parts` appended to its header.
     fn scenario_with(&self, parts: &[&Part], headings: [&Heading; 3]) -> Parsed<Scenario> {
         let (printed, config) = (text::print(&self.start), &self.start.config);
         let (header, mut rest) = printed.split_once("\n\n").unwrap_or((printed.trim_end(), ""));
@@ -133,7 +135,8 @@ impl Table {
                 )));
             }
             lines[0] = (&part.text, Some(part));
-            // The printed header leaves out the defaults of the first protocol.
+            // State the numbers of nodes and clients, which the printed header omits if they are the
+            // defaults.
             lines.extend(sizes.iter().map(|line| (line.as_str(), None)));
             let steps = rest.split_once("\n\n").map_or(rest, |(steps, _program)| steps);
             rest = if self.start.steps.is_empty() { "" } else { steps };
@@ -152,7 +155,7 @@ impl Table {
         })
     }
 
-    /// The line that names the table's protocol; `None` for a user's source code.
+    /// The `protocol` line of the table's scenario; `None` if the protocol is the user's own source code.
     pub(super) fn protocol_line(&self) -> Option<String> {
         let line = text::print(&self.start).lines().next()?.to_owned();
         match self.start.config.source() {
@@ -171,7 +174,7 @@ impl Table {
         })
     }
 
-    /// Checks that some cell has the property of each `fails` line.
+    /// Checks that each `fails` line names a property that exists in at least one cell.
     fn check_failures(&self, cells: &[Cell]) -> Parsed<()> {
         let mut known: Vec<String> = Vec::new();
         let own = cells.iter().flat_map(|cell| property_names(&cell.scenario));
@@ -192,12 +195,12 @@ impl Table {
 /// The ids of a protocol's invariants and `eventually_` functions.
 fn property_names(scenario: &Scenario) -> impl Iterator<Item = String> {
     let goals = scenario.config.code().into_iter().flat_map(|code| &code.program().goals);
-    let invariants = scenario.sheet().invariants.iter().map(|it| it.id.to_owned());
+    let invariants = scenario.descriptor().invariants.iter().map(|it| it.id.to_owned());
     invariants.chain(goals.map(|goal| goal.name.replace('_', "-")))
 }
 
-/// Refuses a cell whose circumstance would replace a line of its design: its verdict would stand in the row
-/// of a design that was not searched.
+/// Returns an error if a circumstance (column) would override a line of a design (row). The cell would
+/// otherwise show a verdict for a design that was not the one searched.
 fn check_independent([_, design, circumstance]: [&Heading; 3]) -> Parsed<()> {
     for (later, earlier) in
         circumstance.parts.iter().flat_map(|it| design.parts.iter().map(move |own| (it, own)))
@@ -216,7 +219,8 @@ fn check_independent([_, design, circumstance]: [&Heading; 3]) -> Parsed<()> {
     Ok(())
 }
 
-/// True if two lines give different values to the same thing. Other lines add up.
+/// True if the line `later` gives a different value to something that `earlier` sets, such as the same
+/// setting. Lines such as `budget` add up instead.
 fn replaces(later: &Part, earlier: &Part) -> bool {
     let [new, old] = [later, earlier].map(|it| Vec::from_iter(it.text.split_whitespace()));
     let subject_words = match later.split().0 {
@@ -231,7 +235,7 @@ fn replaces(later: &Part, earlier: &Part) -> bool {
     new.get(..subject_words) == old.get(..subject_words) && new != old
 }
 
-/// True for the parts that go into the request, rather than into the scenario.
+/// True if the line is a search option or a budget, rather than a line of the scenario's header.
 fn is_option(part: &Part) -> bool {
     part.split().0 == "budget" || SEARCH_OPTIONS.contains(&part.split().0)
 }
@@ -242,7 +246,7 @@ fn added_budget(part: &Part) -> Parsed<Budget> {
     read_budget(&mut line).map_err(|error| part.placed(error))
 }
 
-/// An error that no single part of a cell has caused.
+/// Makes an error about a cell as a whole, for problems that cannot be traced to one of its lines.
 fn in_cell([_, design, circumstance]: [&Heading; 3], why: Phrase) -> TextError {
     let message =
         phrase!("in the cell “{0}”, “{1}”: {2}", design.title.en, circumstance.title.en, why);

@@ -13,19 +13,19 @@ use crate::scenario::{Scenario, Step, TextError, is_header_word};
 
 const DESIGNS_MAX: usize = 24;
 const CIRCUMSTANCES_MAX: usize = 12;
-/// The most header lines and options of one block.
+/// The maximum number of header lines and search options in one row, column or `table` block.
 const PARTS_MAX: usize = 100;
-/// Two names make the title of a cell's run.
+/// The maximum length of a row's or column's name. The two names together form the title of a cell's run.
 const NAME_CHARS_MAX: usize = 200;
-/// The options of `explore` that a table may have beside header lines.
+/// The options of the `explore` command that a table may use among its scenario header lines.
 pub(super) const SEARCH_OPTIONS: [&str; 8] =
     ["allow", "property", "silent", "ask-leaders", "drop-stale", "wait", "depth", "states"];
 
-/// A mistake in a table.
+/// An error in the declaration of a table of designs.
 #[derive(Debug)]
-pub(crate) struct TableError {
+pub struct TableError {
     pub error: TextError,
-    /// True if the line is one of the source code, rather than of the scenario.
+    /// True if the error's line number refers to the protocol's source code, rather than to the scenario.
     pub is_in_source: bool,
 }
 
@@ -40,22 +40,22 @@ impl TableError {
     }
 }
 
-/// A header line or an option of the search.
+/// One scenario header line or search option in a table's declaration, such as `budget crashes 1`.
 #[derive(Clone)]
 pub(super) struct Part {
     pub text: String,
-    /// Where the text begins. The message is empty.
+    /// The line and column at which `text` begins, stored as an error with an empty message.
     pub place: TextError,
 }
 
 impl Part {
-    /// The keyword, and the rest.
+    /// Splits the text into its first word and the rest.
     pub fn split(&self) -> (&str, &str) {
         let (keyword, rest) = self.text.split_once(char::is_whitespace).unwrap_or((&self.text, ""));
         (keyword, rest.trim())
     }
 
-    /// Moves an error in the part's text to its place in the table.
+    /// Converts an error's position within `text` to a line and column in the table's declaration.
     pub fn placed(&self, error: TextError) -> TextError {
         TextError { line: self.place.line, column: self.place.column + error.column - 1, ..error }
     }
@@ -65,31 +65,32 @@ impl Part {
     }
 }
 
-/// A row, a column, or the `table` block.
+/// The declaration of one row, of one column, or of the `table` block that applies to all cells.
 #[derive(Default)]
 pub(super) struct Heading {
     pub title: Words,
     pub about: Words,
     pub parts: Vec<Part>,
-    /// Zero for a heading that the text does not have.
+    /// The line number of the declaration; 0 for an implicit one, such as the default row "As written".
     pub line: u32,
-    /// A design's verdict for each circumstance; empty if it has no `expect`.
+    /// A row's expected verdict in each column, with `None` for `any`. Empty if the row has no `expect` line.
     pub expected: Vec<Option<Outcome>>,
     expect_line: u32,
 }
 
-/// The short words for the violation of a property.
+/// A `fails` line: the short text to show in a cell that violates `property`.
 pub(super) struct Failure {
     pub property: Part,
     pub words: Words,
 }
 
-pub(crate) struct Table {
+pub struct Table {
     /// The searches begin after this scenario's steps.
     pub start: Scenario,
-    /// Options of the request for every cell, which come before those of the table.
+    /// Search options from the caller for every cell. They are applied before the table's own options.
     pub options: Vec<(&'static str, String)>,
-    /// The blocks of the scenario.
+    /// The scenario's blocks, which are copied into each cell's counterexample so that it shows the table
+    /// too.
     pub(super) blocks: Blocks,
     pub(super) is_in_source: bool,
     pub(super) shared: Heading,
@@ -99,7 +100,8 @@ pub(crate) struct Table {
 }
 
 impl Table {
-    /// The table of a scenario, or else that of its source code.
+    /// Parses the table that a scenario declares, or else the one in its source code; `None` if neither has
+    /// one.
     pub fn read(scenario: &Scenario) -> Result<Option<Table>, TableError> {
         let blocks = &scenario.blocks;
         let is_in_source = !blocks.has(BlockKind::Table);
@@ -112,7 +114,7 @@ impl Table {
         };
         let mut start =
             scenario.start().map_err(|error| TableError { error, is_in_source: false })?;
-        // A model's table cannot know the run that happens to be open.
+        // A table in source code is independent of the open scenario, so it ignores that scenario's steps.
         start.steps.retain(|it| !is_in_source && !matches!(it, Step::Note(..) | Step::Expect(_)));
         take_switched_rules(&mut start, scenario);
         (start.title, start.about, start.open_at) = Default::default();
@@ -186,7 +188,7 @@ impl Table {
         Ok(())
     }
 
-    /// Reads the property of a `fails` line, and returns the place for its words.
+    /// Parses the property name of a `fails` line, and returns the entry in which to store the line's text.
     fn failure(&mut self, line: &mut Line<'_>) -> Parsed<&mut Words> {
         let property = Part { place: line.place_here(), text: line.word("a property")?.to_owned() };
         let known = self.failures.iter().position(|it| it.property.text == property.text);
@@ -196,7 +198,8 @@ impl Table {
         Ok(&mut self.failures[index].words)
     }
 
-    /// `first_line` is that of the table in source code.
+    /// Validates the table, and adds a default row or column if it has none. `first_line` is the line on
+    /// which the table begins in source code, for error messages.
     fn finish(&mut self, first_line: u32) -> Parsed<()> {
         let at = |line, message| Err(TextError { line, column: 1, message });
         if self.designs.is_empty() && self.circumstances.is_empty() {
@@ -239,7 +242,7 @@ impl Heading {
         self.add_parts(line, text.len() - rest.len(), kind)
     }
 
-    /// Reads the parts of a line from a byte on. Semicolons separate them.
+    /// Parses the semicolon-separated header lines and options in `line`, starting at the offset `byte`.
     fn add_parts(&mut self, line: &Line<'_>, mut byte: usize, kind: &str) -> Parsed<()> {
         const SEMICOLONS: [char; 2] = [';', '；'];
         for whole in
@@ -293,7 +296,7 @@ impl Heading {
     }
 }
 
-/// The rules that steps switch, each with its new state.
+/// The rules that the scenario's steps switch, in order, each with true for on and false for off.
 pub(super) fn switches(scenario: &Scenario) -> impl Iterator<Item = (RuleId, bool)> {
     scenario.steps.iter().filter_map(|step| match step {
         Step::Act(ActionKind::SetRule { rule, on }) => Some((*rule, *on)),
@@ -301,12 +304,16 @@ pub(super) fn switches(scenario: &Scenario) -> impl Iterator<Item = (RuleId, boo
     })
 }
 
-/// Puts the rules that a run has switched into the header of its table, unless the table's steps switch them.
+/// Applies the rule switches among the steps of `run` to the configuration of `start`, except for rules that
+/// the steps of `start` switch themselves.
 fn take_switched_rules(start: &mut Scenario, run: &Scenario) {
     let own: Vec<RuleId> = switches(start).map(|(rule, _)| rule).collect();
-    // The rules of another protocol have other numbers.
-    let is_alike =
-        start.sheet().rules.iter().map(|it| it.id).eq(run.sheet().rules.iter().map(|it| it.id));
+    // Rule ids are indexes, so they carry over only if both protocols have the same list of rules.
+    let is_alike = start.descriptor().rules.iter().map(|it| it.id).eq(run
+        .descriptor()
+        .rules
+        .iter()
+        .map(|it| it.id));
     for (rule, is_on) in switches(run).filter(|(rule, _)| is_alike && !own.contains(rule)) {
         match is_on {
             true => start.config.rules.insert(rule),
@@ -315,7 +322,7 @@ fn take_switched_rules(start: &mut Scenario, run: &Scenario) {
     }
 }
 
-/// Reads `expect holds violated any`.
+/// Parses a line such as `expect holds violated any`, with `None` for `any`.
 fn verdicts(text: &str) -> Parsed<Vec<Option<Outcome>>> {
     const EXPECTED: &str = "holds, violated, any";
     let (mut line, mut verdicts) = (Line::new(1, text), Vec::new());
@@ -331,7 +338,8 @@ fn verdicts(text: &str) -> Parsed<Vec<Option<Outcome>>> {
     Ok(verdicts)
 }
 
-/// The blocks of a text that begins on this line of source code, and that may have nothing but a table.
+/// Splits the table text from source code into blocks, and rejects anything that is not part of a table. The
+/// text begins on the source line `first_line`.
 fn blocks_of_source(text: &str, first_line: u32) -> Parsed<Blocks> {
     let text = "\n".repeat(first_line as usize - 1) + text;
     let mut scanner = BlockScanner::default();

@@ -1,49 +1,51 @@
-//! Searches the cells of a table in turn, in slices.
+//! Searches the cells of a table of designs one after another, a limited number of states per call.
 
 use stdx::conclusion::{Conclusion, LIMIT, Outcome};
 use stdx::{Phrase, Say, phrase};
 
 use super::cell::Cell;
 use super::declaration::{Table, TableError};
-use crate::explore::{self, Exploration, ExplorationView, FoundRun, Progress, SearchFacts, Story};
+use crate::explore::{
+    self, Counterexample, Exploration, ExplorationView, FoundRun, Progress, SearchFacts,
+};
 use crate::model::caveat::UNTESTED_RULES;
 use crate::scenario::{Language, Scenario};
 use crate::timeline::{BranchId, Timeline};
 
 /// The result of a cell's search.
 #[derive(Clone)]
-pub(crate) struct Verdict {
-    /// It is violated only if there is a run.
+pub struct Verdict {
+    /// The outcome of the search. It is "violated" only if `run` has a counterexample.
     pub conclusion: Conclusion,
     pub states: u64,
     /// The id of the violated property.
     pub property: Option<String>,
-    /// The claim of a pass, if that is less than usual.
+    /// If the cell holds, but that guarantees less than usual, a sentence on what it does guarantee.
     pub(super) narrower_scope: Option<&'static str>,
     /// The shortest run to the violation, and the scenario that it continues.
     pub(super) run: Option<(FoundRun, Scenario)>,
-    /// If the search did not show what its switched-off rules are for: its conclusion with that gap, and
-    /// without it.
+    /// Set if the cell's switched-off rules never made a difference in its search. The first conclusion
+    /// counts that as a gap in the evidence, and the second ignores it.
     untested_rules: Option<[Conclusion; 2]>,
 }
 
-pub(crate) struct TableSearch {
+pub struct TableSearch {
     pub(super) table: Table,
-    /// In row order.
+    /// The cells row by row, each with its verdict once its search has ended.
     pub(super) cells: Vec<(Cell, Option<Verdict>)>,
     /// The search of the first cell without a verdict.
     pub(super) running: Option<Box<dyn Exploration>>,
 }
 
 impl TableSearch {
-    /// A cell is undecided after `states_max` states.
+    /// Prepares the searches of all cells. A cell whose search exceeds `states_max` states is left undecided.
     pub fn new(table: Table, states_max: u64) -> Result<Self, TableError> {
         let cells = table.cells(states_max)?.into_iter().map(|cell| (cell, None)).collect();
         Ok(TableSearch { table, cells, running: None })
     }
 
-    /// Takes the results of all cells that an edit has left as they were.
-    #[cfg(any(test, target_arch = "wasm32"))]
+    /// After the table was edited, reuses the verdicts and the running search of `former` for unchanged
+    /// cells.
     pub fn take_over(&mut self, mut former: TableSearch) {
         let is_same = |one: &Cell, other: &Cell| {
             one.request == other.request && one.scenario == other.scenario
@@ -65,7 +67,8 @@ impl TableSearch {
         self.cells.iter().position(|(_, verdict)| verdict.is_none())
     }
 
-    /// Searches the present cell for about so many states. True if that cell needs more.
+    /// Continues the current cell's search for about `states` states. Returns true if that search has not
+    /// ended.
     pub fn advance(&mut self, states: u64) -> bool {
         let Some(index) = self.present() else { return false };
         let (cell, verdict) = &mut self.cells[index];
@@ -87,8 +90,9 @@ impl TableSearch {
         self.running.is_some()
     }
 
-    /// A rule is expected to decide nothing in some circumstances, such as one without faults. Such a cell
-    /// passes once another cell with the same rules shows that the table tests them.
+    /// Updates the cells whose switched-off rules made no difference, as is normal in a column without
+    /// faults. Such a cell holds once another cell with the same rules is violated or exercises them, and is
+    /// undecided until then.
     fn judge_untested_rules(&mut self) {
         for index in 0..self.cells.len() {
             let own = &self.cells[index].0.scenario;
@@ -110,7 +114,7 @@ impl TableSearch {
         }
     }
 
-    /// The progress of the present cell, once its search has begun.
+    /// The progress of the current cell's search; `None` if no search is running.
     pub fn running(&self) -> Option<ExplorationView> {
         self.running.as_ref().map(|search| search.view())
     }
@@ -125,7 +129,7 @@ impl TableSearch {
         self.cells[index].0.budget
     }
 
-    /// Ends the search of the present cell, with the kind and the text of the reason.
+    /// Stops the current cell's search early. `reason` is a code for the cause and its description.
     #[cfg(not(target_arch = "wasm32"))]
     pub fn cut_short(&mut self, reason: (&'static str, Phrase)) {
         if let Some((index, search)) = self.present().zip(self.running.take()) {
@@ -137,7 +141,7 @@ impl TableSearch {
         self.cells.get(index)?.1.as_ref()
     }
 
-    /// The title of a cell's run.
+    /// The title of a cell's counterexample, "design · circumstance", in English and in Chinese.
     pub(super) fn title(&self, cell: &Cell) -> [String; 2] {
         let design = &self.table.designs[cell.design].title;
         let circumstance = &self.table.circumstances[cell.circumstance].title;
@@ -145,12 +149,13 @@ impl TableSearch {
             .map(|[design, circumstance]| format!("{design} · {circumstance}"))
     }
 
-    /// The run of a violated cell. It opens where the search began, and has the table among its blocks.
+    /// The counterexample of a cell as a scenario that also declares the table; `None` unless the cell is
+    /// violated.
     pub fn run(&self, index: usize) -> Result<Option<Scenario>, Phrase> {
         let Some((run, start)) = self.verdict(index).and_then(|it| it.run.as_ref()) else {
             return Ok(None);
         };
-        let Story { mut scenario, .. } = explore::tell(start, run)?;
+        let Counterexample { mut scenario, .. } = explore::counterexample_of(start, run)?;
         scenario.title = Language::ALL.into_iter().zip(self.title(&self.cells[index].0)).collect();
         scenario.open_at += opened(start)?.length(BranchId(0));
         let own = &self.table.start;
@@ -161,7 +166,7 @@ impl TableSearch {
         Ok(Some(scenario))
     }
 
-    /// The link to the run of a violated cell.
+    /// The encoded link that replays a cell's counterexample; `None` unless the cell is violated.
     #[cfg(not(target_arch = "wasm32"))]
     pub fn link(&self, index: usize) -> Result<Option<String>, Phrase> {
         use crate::scenario::link::{self, Link};
@@ -172,7 +177,7 @@ impl TableSearch {
         Ok(Some(link::encode(&Link { scenario, recorded: Some(timeline.record(end)) })))
     }
 
-    /// The sentence for a decided cell whose verdict is not the expected one.
+    /// A sentence that reports a cell whose verdict contradicts the table's `expect` line; otherwise `None`.
     pub(super) fn surprise(&self, index: usize) -> Option<String> {
         let (cell, found) = (&self.cells[index].0, self.verdict(index)?.conclusion.outcome());
         let [title, _] = self.title(cell);
@@ -187,7 +192,7 @@ impl TableSearch {
         }
     }
 
-    /// Whether every cell is decided, and has its expected verdict.
+    /// The overall result of the table, which holds if every cell is decided and has its expected verdict.
     #[cfg(not(target_arch = "wasm32"))]
     pub fn conclusion(&self) -> Conclusion {
         let (mut findings, all) = (stdx::conclusion::Findings::default(), 0..self.cells.len());
@@ -237,14 +242,14 @@ impl Verdict {
             }
         };
         if conclusion.is_violated() && run.is_none() {
-            // An unreached `sometimes_` function: the pass may be vacuous, but nothing went wrong.
+            // A `sometimes_` function was never true. There is no counterexample, so the cell is undecided.
             let reason = &conclusion.reasons()[0];
             return Verdict::undecided(
                 Conclusion::inconclusive(&reason.kind, &reason.text),
                 view.distinct,
             );
         }
-        // All `eventually_` functions share the finding's property.
+        // The search reports one property id for all `eventually_` functions, so look up which one failed.
         let properties = search.report().map_or_else(Vec::new, |report| report.properties);
         let goal = properties
             .iter()

@@ -1,10 +1,10 @@
-//! Tables against plain searches, and their mistakes.
+//! Tests that a table's cells agree with standalone searches, and that errors in a declaration are located.
 
 use stdx::conclusion::Outcome::{self, Holds, Inconclusive, Violated};
+use web::session::Session;
 
 use super::{Table, TableError, TableSearch};
 use crate::explore::{self, SearchFacts};
-use crate::page::session::Session;
 use crate::scenario::{link, presets, text, transcript};
 
 const PAXOS: &str = "protocol paxos\nnodes 3\nbudget operations 1\n\
@@ -143,7 +143,7 @@ fn a_cells_run_fails_and_has_the_same_table() {
 fn an_edit_keeps_only_the_unchanged_cells() {
     let mut edited = try_open(&PAXOS.replace("budget drops 1", "budget drops 2")).unwrap();
     edited.take_over(searched(PAXOS));
-    // The third cell passes once its neighbour has tested the rule that is off.
+    // The third cell is undecided until the fourth shows that the switched-off rule makes a difference.
     assert_eq!(outcomes(&edited), [Some(Holds), None, Some(Inconclusive), None]);
     while edited.present().is_some() {
         edited.advance(1000);

@@ -1,4 +1,4 @@
-//! A table with its results so far, in words.
+//! Describes a table of designs and its results so far, for display on the command line and in the page.
 
 use serde::Serialize;
 use stdx::conclusion::Outcome;
@@ -11,49 +11,53 @@ use crate::course::Words;
 use crate::model::budget::BudgetedEvent;
 
 #[derive(Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct TableView {
-    /// The `table` block; its texts may be empty.
+pub struct TableView {
+    /// The title, description and shared lines of the `table` block; all may be empty.
     pub table: HeadingView,
     pub designs: Vec<HeadingView>,
     pub circumstances: Vec<HeadingView>,
-    /// In row order.
+    /// The cells, row by row.
     pub cells: Vec<CellView>,
-    /// The meaning of a tick, and the bounds that all cells share.
-    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
+    /// The footnotes: what a ✓ means, and the search bounds that all cells share.
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<stdx::Untranslated>"))]
     pub notes: Vec<Phrase>,
-    /// True if options name the events that may happen in some cell.
+    /// True if, in some cell, search options restrict which events may happen.
     pub is_narrowed: bool,
     pub is_done: bool,
 }
 
 #[derive(Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub(crate) struct HeadingView {
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct HeadingView {
     pub title: Words,
     pub about: Words,
-    /// Its header lines and options, separated by semicolons.
+    /// The header lines and search options of this row, column or `table` block, separated by semicolons.
     pub lines: String,
 }
 
 #[derive(Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct CellView {
-    #[cfg_attr(test, ts(type = r#""waiting" | "searching" | "holds" | "violated" | "undecided""#))]
+pub struct CellView {
+    #[cfg_attr(
+        feature = "typescript",
+        ts(type = r#""waiting" | "searching" | "holds" | "violated" | "undecided""#)
+    )]
     pub state: &'static str,
     /// The verdict in a few words.
-    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    #[cfg_attr(feature = "typescript", ts(as = "stdx::Untranslated"))]
     pub text: Phrase,
-    /// The table's own words for the violation, which replace `text`.
+    /// The text that a `fails` line gives for the violated property, to show instead of `text`.
     pub failure: Option<Words>,
-    /// The bounds of a tick, the length of a failing run, or the reason why the cell is undecided.
-    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
+    /// The search bounds if the cell holds, the counterexample's length if it is violated, or the reason if
+    /// it is undecided.
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<stdx::Untranslated>"))]
     pub details: Vec<Phrase>,
-    /// The English title of the cell's run.
+    /// The English title of the cell's counterexample, "design · circumstance".
     pub title: String,
-    /// An English sentence, if the verdict is not the expected one.
+    /// An English sentence that says so if the verdict contradicts the table's `expect` line.
     pub surprise: Option<String>,
 }
 
@@ -113,7 +117,8 @@ impl TableSearch {
         }
     }
 
-    /// The bounds of a tick, apart from those in the notes.
+    /// The search bounds to show in a cell that holds: its budget, its cluster size unless all cells share
+    /// that, and its number of states.
     fn bounds(&self, cell: &Cell, states: u64) -> Vec<Phrase> {
         let kinds = BudgetedEvent::all().filter(|kind| cell.budget.of(*kind) > 0);
         let mut bounds: Vec<_> = kinds.map(|kind| events(kind, cell.budget.of(kind))).collect();
@@ -123,7 +128,7 @@ impl TableSearch {
         bounds
     }
 
-    /// The size of the cluster, if all cells have the same.
+    /// The numbers of nodes and clients in words, if they are the same in all cells.
     fn shared_cluster(&self) -> Option<Phrase> {
         let first = cluster(&self.cells.first()?.0);
         self.cells.iter().all(|(cell, _)| cluster(cell) == first).then_some(first)
@@ -162,7 +167,7 @@ fn heading_view(Heading { title, about, parts, .. }: &Heading) -> HeadingView {
 
 fn cluster(Cell { scenario, .. }: &Cell) -> Phrase {
     let config = &scenario.config;
-    match config.clients == 0 || scenario.sheet().operations.is_empty() {
+    match config.clients == 0 || scenario.descriptor().operations.is_empty() {
         true => phrase!("{0|node|nodes}", config.nodes),
         false => phrase!("{0|node|nodes} and {1|client|clients}", config.nodes, config.clients),
     }

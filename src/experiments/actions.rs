@@ -1,4 +1,5 @@
-//! Seeded runs of a design. Its `action_` functions never happen by themselves, so these runs take them.
+//! Seeded runs of a Python model with `action_` functions. The scheduler never calls those by itself, so
+//! these runs call them at random.
 
 use crate::model::action::ActionKind;
 use crate::scenario::{Scenario, Step};
@@ -6,7 +7,7 @@ use crate::timeline::Timeline;
 use crate::world::{Config, Schedule, World};
 use stdx::stable_hash::{Purpose, draw};
 
-/// The usual time between two actions, in milliseconds: about the delay of a message.
+/// The default time between two calls of `action_` functions, in milliseconds: about the delay of a message.
 pub(super) const PERIOD_MS: u64 = 20;
 /// The length of a protocol's sample run, in milliseconds.
 const SAMPLE_MS: u32 = 2_000;
@@ -15,12 +16,12 @@ fn has_actions(config: &Config) -> bool {
     config.design().is_some_and(|design| design.actions > 0)
 }
 
-/// A scenario without steps, continued for two simulated seconds.
+/// Extends a scenario that has no steps with two simulated seconds of activity.
 pub fn sample_run(scenario: Scenario) -> Scenario {
     played_for(scenario, SAMPLE_MS)
 }
 
-/// A scenario without steps, continued for so many milliseconds.
+/// Extends a scenario that has no steps with `span_ms` simulated milliseconds of activity.
 pub fn played_for(mut scenario: Scenario, span_ms: u32) -> Scenario {
     if has_actions(&scenario.config)
         && let Ok(mut timeline) = Timeline::open(scenario.clone())
@@ -34,8 +35,8 @@ pub fn played_for(mut scenario: Scenario, span_ms: u32) -> Scenario {
     scenario
 }
 
-/// Runs all that is due until a time, and once a period an action. All possible ones are equally likely, so
-/// one that stays possible is taken.
+/// Runs the simulation until `until_ms`, and calls one enabled `action_` function every `period_ms`. The
+/// choice is uniformly random, so an action that stays enabled is eventually taken.
 pub(super) fn run_until(timeline: &mut Timeline, until_ms: u64, period_ms: u64) {
     run_with(timeline, until_ms, period_ms, World::possible_actions);
 }
@@ -57,14 +58,14 @@ pub(super) fn run_with(
             break;
         }
         timeline.run_until(now_ms);
-        // An action may wait for the clock, which stands still where nothing happens.
+        // An action may be waiting for the clock, which does not advance without events, so advance it.
         if reads_clock {
             let _ = timeline.act(&ActionKind::Wait.at(timeline.moment_ms()));
         }
         let mut possible = enabled(timeline.world());
         if !possible.is_empty() {
             let pick = draw(seed, Purpose::Schedule, [now_ms, 1, 0]) % possible.len() as u64;
-            // Only a bound of the run refuses it.
+            // The action is enabled, so it is refused only if the run has reached a size limit.
             let _ = timeline.act_now(possible.swap_remove(pick as usize));
         } else if !reads_clock && timeline.world().next_action(Schedule::ByTime).is_none() {
             break;

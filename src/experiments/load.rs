@@ -16,16 +16,16 @@ use crate::world::{Refusal, Schedule, World};
 use stdx::{Phrase, Say};
 
 #[derive(Clone, Debug)]
-pub(crate) struct Request {
+pub struct Request {
     pub due_ms: u64,
     pub client: ClientId,
-    /// `None` for the node that the client asked last.
+    /// The node to send the request to; `None` for the node that the client contacted last.
     pub node: Option<NodeId>,
     pub operation: Operation,
 }
 
-/// Looks at the world after each action.
-pub(crate) trait Observer {
+/// A callback that sees the simulation's state after each action.
+pub trait Observer {
     fn observe(&mut self, action: &Action, world: &World);
 }
 
@@ -33,14 +33,14 @@ impl Observer for () {
     fn observe(&mut self, _: &Action, _: &World) {}
 }
 
-/// A clone continues independently of the original.
+/// A run whose client requests follow a fixed schedule. A clone continues independently of the original.
 #[derive(Clone)]
-pub(crate) struct LoadedRun<O = ()> {
-    /// The run so far, which the playground can open.
+pub struct LoadedRun<O = ()> {
+    /// The steps so far, as a scenario that replays this run.
     pub scenario: Scenario,
     pub world: World,
     pub observer: O,
-    /// Each request, with its index in the history once it is sent.
+    /// Each scheduled request, with the index of its record in the client history once it has been sent.
     requests: Vec<(Request, Option<usize>)>,
     /// For each client, the indices of its unsent requests, earliest first.
     queues: Vec<VecDeque<usize>>,
@@ -49,7 +49,7 @@ pub(crate) struct LoadedRun<O = ()> {
 }
 
 impl<O: Observer> LoadedRun<O> {
-    /// Starts the cluster of a scenario's header, without its workload and its steps.
+    /// Starts a run with the configuration of `header`, ignoring that scenario's workload and steps.
     pub fn new(header: &Scenario, observer: O) -> Result<Self, Phrase> {
         let mut scenario =
             Scenario { steps: Vec::new(), open_at: 0, pace: Pace::ByTime, ..header.clone() };
@@ -70,14 +70,14 @@ impl<O: Observer> LoadedRun<O> {
     }
 
     /// Changes the node that a request goes to, unless the request has been sent.
-    #[cfg(any(test, target_arch = "wasm32"))]
     pub fn aim(&mut self, index: usize, node: Option<NodeId>) {
         if let (request, None) = &mut self.requests[index] {
             request.node = node;
         }
     }
 
-    /// Runs until a time. Requests that are due just then wait for the next call, so a fault can come first.
+    /// Runs until `until_ms`. Requests due at exactly that time are left for the next call, so that the
+    /// caller can inject a fault first.
     pub fn run_until(&mut self, until_ms: u64) -> Result<(), Phrase> {
         while self.world.now_ms() < until_ms {
             self.advance(until_ms)?;
@@ -112,9 +112,10 @@ impl<O: Observer> LoadedRun<O> {
         heads.min()
     }
 
-    /// Carries out a step now, such as a fault.
+    /// Executes one scenario step, such as a fault, and appends it to `scenario`.
     pub fn step(&mut self, step: Step) -> Result<(), Phrase> {
-        // One `at` can stand for two, unless the first ended with a wait, which is an action too.
+        // Merge consecutive `at` steps, unless the first ended with a wait action, which a replay must
+        // repeat.
         if matches!(step, Step::At(_)) && !self.has_waited {
             self.scenario.steps.pop_if(|last| matches!(last, Step::At(_)));
         }
@@ -132,8 +133,7 @@ impl<O: Observer> LoadedRun<O> {
         self.world.history().records().get(self.requests[index].1?)
     }
 
-    /// The time from when a request was due until its answer.
-    #[cfg(any(test, target_arch = "wasm32"))]
+    /// The milliseconds from when a request was due until its reply; `None` if it has no reply yet.
     pub fn latency_ms(&self, index: usize) -> Option<u64> {
         Some(self.record(index)?.completion.as_ref()?.return_ms - self.request(index).due_ms)
     }

@@ -1,6 +1,7 @@
-//! The setup of measurements in which clients read and write one register.
+//! Prepares measurements in which clients read and write one register.
 //!
-//! A fixed wait is too short for some network or timeout, so all waits derive from the cluster's own times.
+//! Any fixed wait would be too short for some network or timeout, so all waits are derived from the cluster's
+//! own delays and timers.
 
 use super::load::{LoadedRun, Request};
 use crate::history::OperationRecord;
@@ -10,14 +11,14 @@ use crate::scenario::Scenario;
 use crate::world::{ClientConditions, Config, World, bounds};
 use stdx::{Phrase, Say};
 
-/// Removes a scenario's workload and disks, and makes its clients wait long enough for its cluster.
-/// Returns the longest one-way delay of any link, in milliseconds.
+/// Removes a scenario's workload and initial disk contents, and raises its clients' timeouts to suit its
+/// cluster. Returns the longest one-way delay of any link, in milliseconds.
 pub(super) fn prepare(scenario: &mut Scenario) -> Result<u64, Phrase> {
-    let sheet = scenario.sheet();
-    if ![GET, PUT].iter().all(|kind| sheet.operations.contains(kind))
+    let descriptor = scenario.descriptor();
+    if ![GET, PUT].iter().all(|kind| descriptor.operations.contains(kind))
         || reads_unwritten_value(scenario)
     {
-        return Err(format!("{} has no register to read and write", sheet.title).into());
+        return Err(format!("{} has no register to read and write", descriptor.title).into());
     }
     scenario.config.workload = None;
     scenario.config.disks.clear();
@@ -30,7 +31,8 @@ pub(super) fn prepare(scenario: &mut Scenario) -> Result<u64, Phrase> {
     let bounded = |ms: u64| ms.min(bounds::SPAN_MS_MAX.into()) as u32;
     let client = &mut scenario.config.client;
     client.patience_ms = client.patience_ms.max(bounded(16 * timer_ms + 64 * delay_ms));
-    // A redirection and two phases take four round trips. A scenario's own interval is kept.
+    // Allow for a redirection and two phases (four round trips) before a retry, unless the scenario sets its
+    // own interval.
     if client.retry_ms == ClientConditions::default().retry_ms {
         client.retry_ms = client.retry_ms.max(bounded(10 * delay_ms));
     }
@@ -38,7 +40,7 @@ pub(super) fn prepare(scenario: &mut Scenario) -> Result<u64, Phrase> {
 }
 
 /// True for a user-defined protocol that gives `put` and `get` another meaning, such as a set's.
-pub(crate) fn reads_unwritten_value(scenario: &Scenario) -> bool {
+pub fn reads_unwritten_value(scenario: &Scenario) -> bool {
     const VALUE: usize = 73;
     const TRIAL_MS: u64 = 1_000;
     let trial = || {
@@ -71,15 +73,15 @@ fn longest_delay_ms(world: &World) -> u64 {
     longest_ms.into()
 }
 
-/// The time in which a cluster that has answered its first request finishes starting: a few round trips and
-/// heartbeats. The seed adds a part of a heartbeat, so that requests are not in step with the timers.
+/// The milliseconds that a cluster gets to finish starting after its first reply: a few round trips and
+/// heartbeats. The seed adds a fraction of a heartbeat, so that requests are not in phase with the timers.
 pub(super) fn settling_ms(world: &World, delay_ms: u64) -> u64 {
     let timers = (0..world.config().nodes).flat_map(|node| world.timers(NodeId(node)));
     let heartbeat_ms = timers.map(|timer| timer.span_ms).min().unwrap_or(0);
     8 * delay_ms + 3 * heartbeat_ms + heartbeat_ms * (world.config().seed % 31) / 31
 }
 
-/// Puts a client that has no site into the site of a node, if there are sites.
+/// Assigns `client` to the site of `node`, if the client has no site yet and the node has one.
 pub(super) fn place_beside(config: &mut Config, client: ClientId, node: NodeId) {
     let (mut sites, client) = (config.sites.clone(), Endpoint::Client(client));
     if let (None, Some(site)) = (sites.locate(client), sites.locate(Endpoint::Node(node))) {
@@ -88,7 +90,7 @@ pub(super) fn place_beside(config: &mut Config, client: ClientId, node: NodeId) 
     }
 }
 
-/// The nodes of the nearest site that has any; all nodes for a client without a site.
+/// The nodes of the site nearest to `client` that has any nodes; all nodes if the client has no site.
 pub(super) fn nearest_nodes(config: &Config, client: ClientId) -> Vec<NodeId> {
     let sites = config.sites.clone();
     let site = sites.nearest_node(client).and_then(|node| sites.locate(Endpoint::Node(node)));
@@ -104,7 +106,7 @@ pub(super) fn put(value: usize) -> Operation {
 }
 
 /// False for a request that is unanswered, refused or aborted.
-pub(crate) fn has_succeeded(record: &OperationRecord) -> bool {
+pub fn has_succeeded(record: &OperationRecord) -> bool {
     let end = record.completion.as_ref();
     end.is_some_and(|end| !matches!(end.outcome, Outcome::Refused | Outcome::Aborted))
 }

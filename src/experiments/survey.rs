@@ -18,41 +18,45 @@ use stdx::{Phrase, Say, compact_sort};
 
 const WRITER: ClientId = ClientId(0);
 const READER: ClientId = ClientId(1);
-/// The first waits before a read, in quarters of the longest delay of any link.
+/// The initial list of delays between a write's acknowledgement and the read, in quarters of the longest link
+/// delay.
 const WAITS: [u64; 8] = [0, 1, 2, 4, 8, 16, 32, 64];
-/// The most actions of one wait or operation; beyond them it counts as unanswered.
+/// The maximum number of simulator actions for one wait or operation. An operation that needs more counts as
+/// unanswered.
 const ACTIONS_MAX: u32 = 20_000;
 
-/// The results of all runs.
+/// The latency and staleness measurements, collected over all seeds.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Survey {
     /// The latencies of the acknowledged writes in milliseconds, sorted.
     pub writes_ms: Vec<u64>,
-    /// The latencies of the answered reads that followed at once, sorted.
+    /// The latencies in milliseconds of the answered reads that began right after the write, sorted.
     pub reads_ms: Vec<u64>,
-    /// The reads, by the time since the write was acknowledged.
+    /// The counts of reads and stale reads, for each delay after the write's acknowledgement.
     pub staleness: Vec<ReadsAfter>,
 }
 
 /// The reads that began a certain time after the write was acknowledged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct ReadsAfter {
-    /// That time in milliseconds.
+    /// The time from the write's acknowledgement to the start of the read, in milliseconds.
     pub wait_ms: u64,
     /// The number of answered reads.
     pub reads: u32,
-    /// The number of stale ones among them.
+    /// The number of answered reads that missed the write.
     pub stale: u32,
 }
 
-/// Runs a scenario's cluster with the seeds from 1 to `seeds`. Its steps, disks and workload are left out.
+/// Measures write latency, read latency and staleness of a scenario's cluster with the seeds from 1 to
+/// `seeds`. The scenario's steps, disks and workload are ignored.
 ///
 /// # Errors
-/// The protocol has no register, or the cluster cannot start.
+///
+/// Fails if the protocol has no register, or if the cluster cannot start.
 pub fn survey(scenario: &Scenario, seeds: u32) -> Result<Survey, Phrase> {
     let mut header = scenario.clone();
     header.config.clients = header.config.clients.max(2);
@@ -71,7 +75,7 @@ pub fn survey(scenario: &Scenario, seeds: u32) -> Result<Survey, Phrase> {
         register::place_beside(&mut config, READER, read_at);
         let world = header.entry().world(config).map_err(|error| error.said())?;
         survey.add(world, delay_ms, write_at, read_at);
-        // A write that spreads by timers can outlast the waits. All seeds then run again with one more.
+        // If reads are still stale after the longest delay, add one twice as long and rerun all seeds.
         let last = survey.staleness[waits_ms.len() - 1];
         if last.stale > 0 && last.wait_ms < header.config.client.patience_ms.into() {
             waits_ms.push(2 * last.wait_ms);
@@ -90,7 +94,7 @@ impl Survey {
         Survey { staleness: points.collect(), ..Survey::default() }
     }
 
-    /// Counts one run; `None` if it ends early.
+    /// Performs one run and adds its measurements. Returns `None` if a write fails or a wait cannot complete.
     fn add(
         &mut self,
         mut world: World,
@@ -101,7 +105,7 @@ impl Survey {
         call(&mut world, WRITER, write_at, put(1))?;
         let settled_ms = world.now_ms() + register::settling_ms(&world, delay_ms);
         wait_until(&mut world, settled_ms)?;
-        // A trial in a fork finds the node to ask, and fills no cache of the measured run.
+        // Find the node that serves each request in a copy of the state, so the measured run warms no cache.
         let server = |client, node, operation| {
             call(&mut world.clone(), client, node, operation).map_or(node, |answer| answer.server)
         };
@@ -135,11 +139,11 @@ fn wait_until(world: &mut World, until_ms: u64) -> Option<()> {
 
 struct Answer {
     latency_ms: u64,
-    /// The node that took the request. In a chain, another node answers.
+    /// The node that accepted the request. In chain replication, a different node sends the reply.
     server: NodeId,
 }
 
-/// Calls an operation and plays until it ends; `None` unless it succeeds.
+/// Sends an operation to `node` and simulates until it completes; `None` unless it succeeds.
 fn call(world: &mut World, client: ClientId, node: NodeId, operation: Operation) -> Option<Answer> {
     let invoke = ActionKind::Invoke { client, node: Some(node), operation };
     world.apply(&invoke.at(world.now_ms())).ok()?;
@@ -154,7 +158,8 @@ fn call(world: &mut World, client: ClientId, node: NodeId, operation: Operation)
             let server = if asked.contains(&contact) { contact } else { asked[0] };
             return Some(Answer { latency_ms: world.now_ms() - record.call_ms, server });
         }
-        // A retry asks one more node, whereas a redirection replaces the last one.
+        // A retry adds a node to those that may hold the request, whereas a redirection replaces the last
+        // one.
         if action.kind != ActionKind::Retry(client) {
             asked.pop();
         }

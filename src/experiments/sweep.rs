@@ -1,9 +1,8 @@
-//! A sweep. Each seed is two runs. One is full of random faults; then everything heals and the cluster must
-//! make progress. In the other nothing fails, but the network is slow and clients are impatient: they work as
-//! people do (`plain.rs`). What clients saw of each must be what the protocol promises them. Whatever goes
-//! wrong is replayed by the link of its run. Even seeds have a third run with lost disks and skewed clocks,
-//! as far as the protocol claims to tolerate them (`tolerance.rs`). A design also gets walks of the swarm
-//! search (`swarm.rs`).
+//! A sweep: randomised simulation testing of a protocol over many seeds. Each seed has two runs. The first
+//! injects random faults, repairs them, and then requires progress. The second has a slow network and
+//! impatient clients, but no injected faults (`plain.rs`). Each client history must satisfy the protocol's
+//! consistency guarantee. Even seeds add a run with lost disks and clock skew, if the protocol claims to
+//! tolerate them (`tolerance.rs`). A design (a kind of Python model) also gets random walks (`swarm.rs`).
 
 pub(crate) mod design;
 mod numbers;
@@ -30,12 +29,12 @@ use stdx::stable_hash::{Purpose, draw};
 use stdx::wording::counted;
 use stdx::{Phrase, Say};
 
-/// The time that faults go on, in milliseconds.
+/// The length of the phase of a run in which faults are injected, in simulated milliseconds.
 const FAULTS_MS: u64 = 5_000;
 /// The mean time between two random events, in milliseconds.
 const BEAT_MS: u64 = 40;
 
-/// What went wrong in a run, in words.
+/// A property violation that a run found, with its explanation.
 enum Fault {
     /// A safety property is violated, or the protocol's code has failed.
     Violation(String),
@@ -52,39 +51,38 @@ impl Fault {
     }
 }
 
-/// The result of one seed.
+/// The result of all runs of one seed of a sweep.
 #[derive(Debug)]
 pub struct SweepRun {
-    /// The seed.
+    /// The seed from which the runs' configurations and random events were derived.
     pub seed: u64,
-    /// The number of actions of its runs.
+    /// The total number of simulator actions in this seed's runs.
     pub actions: u64,
     /// The number of client operations answered.
     pub answered: usize,
-    /// The fault, in words; `None` where nothing went wrong.
+    /// A description of the violation that was found; `None` if there was none.
     pub failure: Option<Phrase>,
-    /// True if the failing run exceeds the budget that its design declares, even when it is reduced.
+    /// True if the failing run, even when reduced, has more faults or other events than the model's budget.
     pub is_beyond_budget: bool,
-    /// The run as a scenario, where something went wrong.
+    /// The failing run as a scenario; `None` if no run failed.
     pub scenario: Option<Scenario>,
-    /// The number of its runs that were judged by the protocol's guarantee.
+    /// The number of runs whose client history was checked against the protocol's consistency guarantee.
     pub judged: u32,
-    /// Why others were not.
+    /// For each run whose client history could not be checked, the reason.
     pub unjudged: Vec<&'static str>,
 }
 
-/// Runs one seed of a protocol, an index into [`crate::protocols::REGISTRY`], with these rules switched off.
+/// Runs one seed of the protocol at this index of [`crate::protocols::REGISTRY`], with the rules in `without`
+/// switched off.
 ///
-/// # Errors
-/// The scenario cannot be opened; a bug.
+/// # Errors The generated scenario cannot be opened, which is a bug.
 pub fn sweep_seed(protocol: u8, seed: u64, without: &[RuleId]) -> Result<SweepRun, Phrase> {
     sweep_seed_of(&Scenario::new(protocol), seed, without)
 }
 
-/// Runs one seed of a scenario's protocol: of the scenario nothing else is taken, unless it has sites.
+/// Runs one seed of a scenario's protocol. The rest of the scenario is ignored, unless it has sites.
 ///
-/// # Errors
-/// As [`sweep_seed`].
+/// # Errors As [`sweep_seed`].
 pub fn sweep_seed_of(
     scenario: &Scenario,
     seed: u64,
@@ -96,7 +94,7 @@ pub fn sweep_seed_of(
 /// The rules that a scenario's header switches off for all nodes.
 pub fn rules_off(scenario: &Scenario) -> Vec<RuleId> {
     scenario
-        .sheet()
+        .descriptor()
         .all_rules()
         .iter()
         .filter(|rule| !scenario.config.rules.contains(*rule))
@@ -114,7 +112,7 @@ pub fn conclusion<'a>(
     for (seed, why, is_beyond_budget) in failures {
         findings.violation("counterexample", format!("seed {seed}: {why}"));
         beyond += usize::from(is_beyond_budget);
-        // The words before the colon name the property.
+        // The text before the first colon of a failure's description names the violated property.
         seeds.push((seed, why.split(':').next().unwrap_or(why)));
     }
     Caveat::record_all(caveats, &mut findings);
@@ -138,16 +136,16 @@ pub fn conclusion<'a>(
     }
 }
 
-/// Any number of seeds of one protocol, with the evidence of all.
+/// Runs any number of seeds of one protocol, and accumulates what they have and have not tested.
 pub struct Sweep<'a> {
     scenario: &'a Scenario,
     without: &'a [RuleId],
     coverage: Coverage,
     reached: design::Reached,
     left_out: tolerance::LeftOut,
-    /// True if a judged history had a result that other operations could have made wrong.
+    /// True if some checked client history had a result that could have revealed a consistency violation.
     has_telling_history: bool,
-    /// Why a history was not judged.
+    /// The first reason why a client history could not be checked, if any.
     unjudged: Option<&'static str>,
     has_run: bool,
     /// The first limit that cut a run or the check of its history short.
@@ -157,7 +155,7 @@ pub struct Sweep<'a> {
 }
 
 impl<'a> Sweep<'a> {
-    /// No seed yet, of a scenario's protocol with these rules switched off.
+    /// Prepares a sweep of a scenario's protocol, with the rules in `without` switched off.
     pub fn new(scenario: &'a Scenario, without: &'a [RuleId]) -> Self {
         let coverage = Coverage::default();
         Sweep {
@@ -170,7 +168,7 @@ impl<'a> Sweep<'a> {
             unjudged: None,
             has_run: false,
             limit: None,
-            // The timeouts have to fit the round trips.
+            // With sites, nodes and settings are not varied, since the timeouts must fit the round trips.
             keeps_nodes: !scenario.config.sites.is_empty(),
             keeps_settings: !scenario.config.sites.is_empty(),
         }
@@ -197,12 +195,12 @@ impl<'a> Sweep<'a> {
         Ok(run)
     }
 
-    /// What the seeds so far have not checked.
+    /// Warnings about what the seeds so far have not tested, such as faults that never occurred.
     pub fn caveats(&self) -> Vec<Caveat> {
         let Scenario { config, .. } = self.scenario;
         let mut off = RuleSet::default();
         self.without.iter().for_each(|rule| off.insert(*rule));
-        let mut caveats = self.coverage.caveats(self.scenario.sheet(), config, off);
+        let mut caveats = self.coverage.caveats(self.scenario.descriptor(), config, off);
         caveats.extend(design::caveats(config, &self.reached));
         let promises = config.user_code().is_some_and(|source| source.promised().is_some());
         if promises && !self.has_telling_history {
@@ -261,7 +259,7 @@ fn run_seed(sweep: &mut Sweep<'_>, seed: u64) -> Result<SweepRun, Phrase> {
         let too_long =
             (end.step() >= ACTIONS_MAX).then_some(Refusal::Bound("actions in a run", ACTIONS_MAX));
         let failure = match end.within_bounds().err().or(too_long) {
-            // A run that cannot continue says nothing about progress.
+            // A run that hit a size limit says nothing about liveness, so keep only safety violations.
             Some(bound) if end.violations().is_empty() => {
                 sweep
                     .limit
@@ -291,21 +289,21 @@ fn run_seed(sweep: &mut Sweep<'_>, seed: u64) -> Result<SweepRun, Phrase> {
             break;
         }
     }
-    // A failure within the budget says more.
+    // Random walks stay within the declared budget, so a failure that they find is more convincing.
     if sweep.scenario.config.is_design() && (run.failure.is_none() || run.is_beyond_budget) {
         swarm::walk(sweep, &mut run, work / states)?;
     }
     Ok(run)
 }
 
-/// Plays a run to its end, or until something breaks.
+/// A function that plays one run until it ends or violates a property, and returns the violation.
 type Play = fn(&mut Timeline, &mut Chaos) -> Option<Fault>;
 
 fn with_faults(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<Fault> {
     faults(timeline, chaos).or_else(|| heal_and_demand_progress(timeline, chaos))
 }
 
-/// The answers to clients that break the protocol's guarantee.
+/// Checks the client history against the protocol's consistency guarantee, and returns any violation.
 fn broken_promise(
     timeline: &Timeline,
     run: &mut SweepRun,
@@ -335,15 +333,15 @@ fn broken_promise(
     }
 }
 
-/// Sets the draws of one run of a seed apart from those of the other.
+/// Salts that give each kind of run of a seed its own sequence of random numbers.
 const FAULTS: u64 = 0;
 const PLAIN: u64 = 2;
 const STRAINED: u64 = 4;
 const SWARM: u64 = 5;
-/// Sets those of numeric settings apart.
+/// The salt for the random numbers that vary the protocol's numeric settings.
 const NUMBERS: u64 = 3;
 
-/// Random draws for a run, keyed by the seed and counted.
+/// A deterministic random number generator for one run: each number depends on the seed, salt and count.
 struct Chaos {
     seed: u64,
     salt: u64,
@@ -357,22 +355,22 @@ impl Chaos {
     }
 }
 
-/// The configuration also depends on the seed, so that a sweep covers many.
+/// Builds the starting scenario of a run. Cluster size, network and settings vary with the seed.
 fn setting_out(sweep: &Sweep<'_>, chaos: &mut Chaos) -> Scenario {
     let mut scenario =
         Scenario::of(sweep.scenario.protocol, sweep.scenario.config.definition.clone());
-    let (entry, sheet) = (scenario.entry(), scenario.sheet());
+    let (entry, descriptor) = (scenario.entry(), scenario.descriptor());
     scenario.title.insert(Language::En, format!("Sweep, seed {}", chaos.seed));
     let config = &mut scenario.config;
     config.seed = chaos.seed;
-    let (low, high) = sheet.nodes_range;
+    let (low, high) = descriptor.nodes_range;
     config.nodes = [3, 4, 5][chaos.below(3) as usize].clamp(low, high);
     config.clients = if config.clients == 0 && config.is_design() { 0 } else { 3 };
     config.network.delay_min_ms = 1 + chaos.below(10) as u32;
     config.network.delay_max_ms = config.network.delay_min_ms + chaos.below(40) as u32;
     config.network.loss_permille = chaos.below(100) as u32;
     config.network.duplicate_permille = chaos.below(50) as u32;
-    for (place, setting) in sheet.settings.iter().enumerate() {
+    for (place, setting) in descriptor.settings.iter().enumerate() {
         if let SettingRange::Choice(words) = setting.range {
             config.settings[place] = chaos.below(words.len() as u64) as u32;
         }
@@ -393,7 +391,7 @@ fn setting_out(sweep: &Sweep<'_>, chaos: &mut Chaos) -> Scenario {
     if sweep.keeps_nodes && is_refused() {
         config.settings.clone_from(&sweep.scenario.config.settings);
     }
-    // The nearest size that the source code accepts.
+    // Use the next larger cluster size that the model accepts, or else the next smaller one.
     let drawn = config.nodes;
     for nodes in (drawn..=high).chain((low..drawn).rev()).chain([drawn]) {
         config.nodes = nodes;
@@ -401,9 +399,9 @@ fn setting_out(sweep: &Sweep<'_>, chaos: &mut Chaos) -> Scenario {
             break;
         }
     }
-    // The settings of a design are assumptions, like its cluster.
+    // The numeric settings of a design (a kind of Python model) are its assumptions, so they are not varied.
     if !config.is_design() && !sweep.keeps_settings {
-        numbers::vary(entry, sheet, config);
+        numbers::vary(entry, descriptor, config);
     }
     for rule in sweep.without {
         config.rules.remove(*rule);
@@ -413,13 +411,13 @@ fn setting_out(sweep: &Sweep<'_>, chaos: &mut Chaos) -> Scenario {
 
 fn violation(timeline: &Timeline) -> Option<Fault> {
     let violation = timeline.world().violations().first()?;
-    let id = timeline.world().sheet().invariants[usize::from(violation.invariant)].id;
+    let id = timeline.world().descriptor().invariants[usize::from(violation.invariant)].id;
     Some(Fault::Violation(format!("violated {id}: {}", violation.why)))
 }
 
-/// Clients ask and faults happen, until something breaks or the time is over.
+/// Injects random faults and client requests for `FAULTS_MS`, or until a property is violated.
 fn faults(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<Fault> {
-    // Some seeds act slowly, or a design with few actions would be done before the first fault.
+    // Some seeds call actions less often, or a model with few actions would finish before the first fault.
     let (mut now_ms, period_ms) = (0, PERIOD_MS << (chaos.seed % 6));
     while now_ms < FAULTS_MS {
         now_ms = now_ms.max(timeline.world().now_ms()) + 1 + chaos.below(2 * BEAT_MS);
@@ -464,7 +462,7 @@ fn random_event(world: &World, chaos: &mut Chaos) -> ActionKind {
         12..=13 => ActionKind::SyncDisk(node),
         14 => ActionKind::SetClockRate { node, rate_permille: 950 + chaos.below(101) as u32 },
         15 => {
-            let command = chaos.below(world.sheet().commands.len() as u64) as u8;
+            let command = chaos.below(world.descriptor().commands.len() as u64) as u8;
             world.config().command(node, command, other)
         }
         _ => {
@@ -477,7 +475,7 @@ fn random_event(world: &World, chaos: &mut Chaos) -> ActionKind {
     }
 }
 
-/// Corrupts a node while fewer than a third would lie; after that a liar tells it something.
+/// Makes `node` Byzantine if fewer than a third would then be. Otherwise sends it a forged message.
 fn random_lie(world: &World, node: NodeId, chaos: &mut Chaos) -> ActionKind {
     let nodes = world.config().nodes;
     let liars: Vec<NodeId> = (0..nodes).map(NodeId).filter(|node| world.is_liar(*node)).collect();
@@ -497,9 +495,9 @@ fn random_side(nodes: u16, chaos: &mut Chaos) -> NodeSet {
     (0..nodes).map(NodeId).filter(|_| chaos.below(2) == 0).collect()
 }
 
-/// Any operation that the protocol offers, reads the likeliest; `None` where it has no clients.
+/// A random client operation of the protocol, most often a get or a put; `None` if it has no operations.
 fn random_operation(world: &World, chaos: &mut Chaos) -> Option<Operation> {
-    let offered = world.sheet().operations;
+    let offered = world.descriptor().operations;
     if offered.is_empty() {
         return None;
     }
@@ -508,8 +506,7 @@ fn random_operation(world: &World, chaos: &mut Chaos) -> Option<Operation> {
         2 | 3 if offered.contains(&PUT) => PUT,
         _ => offered[chaos.below(offered.len() as u64) as usize],
     };
-    // Every written value is another, so that a read tells which write it saw. It is a number, so
-    // that it can stand in an account.
+    // Each written value is unique, so a read shows which write it saw. It is a number, to suit accounts.
     let (value, amount) = (chaos.count.to_string(), chaos.below(60).to_string());
     let (one, other) = if chaos.below(2) == 0 { ("x", "y") } else { ("y", "x") };
     let part = |name: &&str| match *name {
@@ -519,19 +516,19 @@ fn random_operation(world: &World, chaos: &mut Chaos) -> Option<Operation> {
         _ => one,
     };
     let words: Vec<&str> = std::iter::once(kind.name).chain(kind.parts.iter().map(part)).collect();
-    // A kind that this cannot fill would be a bug; the unit test below looks.
+    // Parsing fails only if an operation has a parameter not handled above, which the test below detects.
     Some(Operation::parse(&words).unwrap_or(Operation::Get { key: Text::from(one) }))
 }
 
-/// Everything is repaired; then every client must get an answer.
+/// Repairs all faults, and then requires a reply for every client and that the liveness goals are met.
 fn heal_and_demand_progress(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<Fault> {
     for repair in repairs_of_all(timeline.world()) {
-        // A part that is whole already cannot be repaired.
+        // The repair is refused if that part is not broken, which is harmless.
         let _ = timeline.act_now(repair);
     }
     let start_ms = timeline.world().now_ms();
     let asked_from = timeline.world().history().records().len();
-    let has_clients = !timeline.world().sheet().operations.is_empty();
+    let has_clients = !timeline.world().descriptor().operations.is_empty();
     let clients = if has_clients { timeline.world().config().clients } else { 0 };
     let answered = |timeline: &Timeline, client: ClientId| {
         let records = &timeline.world().history().records()[asked_from..];
@@ -539,15 +536,15 @@ fn heal_and_demand_progress(timeline: &mut Timeline, chaos: &mut Chaos) -> Optio
     };
     let (mut now_ms, mut goals) = (start_ms, design::Goals::new(timeline));
     let span_ms = progress_ms(timeline.world().config());
-    // Progress must neither depend on an action that need not happen, nor suffer from one.
+    // Odd seeds omit actions without fairness: progress must neither need them nor be stopped by them.
     let enabled =
         if chaos.seed % 2 == 1 { World::obligatory_actions } else { World::possible_actions };
     while now_ms < start_ms + span_ms {
         for client in (0..clients).map(ClientId) {
             let Some(operation) = random_operation(timeline.world(), chaos) else { continue };
             let kind = ActionKind::Invoke { client, node: None, operation };
-            // A client may still wait for an operation of before. One that gave up asks again: what
-            // the network lost is no fault of the protocol.
+            // Send a request unless the client has its reply or is still waiting. A client that gave up tries
+            // again, since a lost request is not the protocol's fault.
             if !answered(timeline, client) && timeline.world().check(&kind).is_ok() {
                 let _ = timeline.act_now(kind);
             }
@@ -591,8 +588,8 @@ mod tests {
                 asked.extend(random_operation(&world, &mut chaos).map(|it| it.kind().name));
             }
             let offered: std::collections::BTreeSet<&str> =
-                scenario.sheet().operations.iter().map(|kind| kind.name).collect();
-            assert_eq!(asked, offered, "{}", scenario.sheet().id);
+                scenario.descriptor().operations.iter().map(|kind| kind.name).collect();
+            assert_eq!(asked, offered, "{}", scenario.descriptor().id);
         }
     }
 }

@@ -7,8 +7,8 @@
 //! **Method.** A [`Space`] has states and steps. [`Breadth`] searches any space level by level and keeps of
 //! each state 64 bits and its parent. [`Worlds`] is the space of a scenario: its steps are ordinary
 //! actions, carried out by [`crate::world::World::apply`] or by the handlers and checkers that it calls, so
-//! what is found is a list of actions that a timeline replays ([`tell`]). [`spec`] holds models whose
-//! states others have counted, to check the search itself.
+//! what is found is a list of actions that a timeline replays ([`counterexample_of`]). [`spec`] holds models
+//! whose states others have counted, to check the search itself.
 //!
 //! **What makes it fast.** States that differ in messages alone share the rest, which remembers what each
 //! action made of it; a handler is called once for a node and a message, and what checkers and clients make
@@ -31,22 +31,21 @@ mod states;
 pub use crate::model::budget::{Budget, BudgetedEvent};
 pub use cycles::{is_endless, with_cycles};
 pub use ladder::Ladder;
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) use request::all_known;
-pub(crate) use request::kind_of_offer;
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) use request::leads;
+pub use request::all_known;
+pub use request::kind_of_offer;
+pub use request::leads;
 pub(crate) use request::liveness::{difference, expect_no_answer};
 pub use request::{
     ANSWERED, CONVERGED, Goal, Hunt, Plan, Properties, Reductions, Request, SearchOptions,
     UNREPAIRED, goal_of, hunt, hunts, options,
 };
-pub(crate) use request::{LIVENESS, NO_DEFAULT_FAULTS, budgeted_event_of};
+pub use request::{LIVENESS, NO_DEFAULT_FAULTS, budgeted_event_of};
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) use result::dead_end_run;
+pub use result::dead_end_run;
 pub use result::{
-    After, Caption, Exploration, ExplorationView, FoundRun, Story, add_second_client, after,
-    minimise, open, run_caveats, run_of, search_caveats, searchable, tell, tell_with, worlds_after,
+    After, Caption, Counterexample, Exploration, ExplorationView, FoundRun, add_second_client,
+    after, captioned_counterexample_of, counterexample_of, minimise, open, run_caveats, run_of,
+    search_caveats, searchable, worlds_after,
 };
 pub use result::{HandlerReport, PropertyReport, SearchFacts, SearchReport, search_report};
 pub use search::{

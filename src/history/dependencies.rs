@@ -10,7 +10,7 @@ use crate::model::schedule::{ScheduleStep, StepKind};
 
 /// `from` must precede `to`. Both are indices of records, since a retried transaction keeps its number.
 #[derive(Clone, Copy)]
-pub(crate) struct Edge<'a> {
+pub struct Edge<'a> {
     pub from: usize,
     pub to: usize,
     pub kind: Kind,
@@ -21,7 +21,7 @@ pub(crate) struct Edge<'a> {
 }
 
 #[derive(Default)]
-pub(crate) struct Dependencies<'a> {
+pub struct Dependencies<'a> {
     pub edges: Vec<Edge<'a>>,
     /// The number of reads and writes by committed transactions.
     pub accesses: u64,

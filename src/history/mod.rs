@@ -1,10 +1,10 @@
 //! The clients' history of a run, judged: by the protocol's promise, by any consistency model, and by how
 //! stale it was. Nothing else of the run is read.
 
-pub(crate) mod dependencies;
+pub mod dependencies;
 mod judge;
 mod lazy_judge;
-pub(crate) mod predicates;
+pub mod predicates;
 pub mod promise;
 mod schedule;
 mod version_order;
@@ -14,4 +14,4 @@ pub use crate::model::staleness::{Staleness, staleness};
 pub use judge::{from_run, from_world};
 pub use lazy_judge::{can_judge, judge_is_ready, judge_run, set_judge};
 pub(crate) use lazy_judge::{earned_verdict, lack_of_evidence};
-pub(crate) use schedule::from_schedule;
+pub use schedule::from_schedule;

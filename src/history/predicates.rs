@@ -11,15 +11,14 @@ const MEMBER_OF: &str = " ∈ ";
 const DELETED: &str = "∅";
 
 /// The row from which a key is derived, if it is a derived one.
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) fn source_row(key: &str) -> Option<&str> {
+pub fn source_row(key: &str) -> Option<&str> {
     Some(key.split_once(MEMBER_OF)?.0)
 }
 
 /// The schedule without misses, in which the value of each read identifies a write.
 ///
 /// A schedule whose reads do not name their writers stays as it is.
-pub(crate) fn as_items(steps: &[ScheduleStep]) -> Vec<ScheduleStep> {
+pub fn as_items(steps: &[ScheduleStep]) -> Vec<ScheduleStep> {
     if steps.iter().all(|step| step.writer.is_none()) {
         return steps.to_vec();
     }

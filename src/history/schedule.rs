@@ -4,7 +4,7 @@
 use crate::model::schedule::{ScheduleStep, StepKind};
 use consistency::{Answer, Command, History, Record, Step, Text};
 
-pub(crate) fn from_schedule(steps: &[ScheduleStep]) -> History {
+pub fn from_schedule(steps: &[ScheduleStep]) -> History {
     let mut history = History::default();
     for (position, step) in (0..).zip(steps) {
         let (client, key) = (u32::from(step.transaction), Text::from(&*step.key));

@@ -1,7 +1,7 @@
 //! The `disk` lines that a shipped model cannot read. The model can only report them by violating an
 //! invariant at its start, but the mistake is in the input.
 
-use crate::protocols::written::examples;
+use crate::protocols::python::examples;
 use crate::scenario::{Expectation, Scenario, Step, TextError};
 
 /// The invariant by which the earlier model of SQL reports a statement that it does not know.
@@ -27,7 +27,7 @@ pub fn check_disks(scenario: &Scenario, text: &str) -> Result<(), TextError> {
     let line = (1..).zip(text.lines()).find(is_disk).filter(|_| !config.disks.is_empty());
     let Some((example, (line, _))) = example.zip(line) else { return Ok(()) };
     let Ok(world) = scenario.entry().world(config.clone()) else { return Ok(()) };
-    let invariants = scenario.sheet().invariants;
+    let invariants = scenario.descriptor().invariants;
     let unread = world.violations().iter().find(|it| {
         [KNOWN_SQL, NO_FAILURE].contains(&invariants[usize::from(it.invariant)].id)
             && !scenario.steps.contains(&Step::Expect(Expectation::Invariant(it.invariant, true)))

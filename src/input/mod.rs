@@ -10,7 +10,7 @@ mod foreign;
 mod names;
 #[cfg(not(target_arch = "wasm32"))]
 mod resolve;
-pub(crate) mod target;
+pub mod target;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use disks::check_disks;

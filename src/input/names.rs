@@ -3,7 +3,7 @@
 use language::perhaps;
 use stdx::Phrase;
 
-use crate::protocols::written::examples;
+use crate::protocols::python::examples;
 use crate::protocols::{self, wasm};
 use crate::scenario::{Scenario, program, text};
 
@@ -16,7 +16,7 @@ pub fn protocol(name: &str) -> Option<Scenario> {
         return text::parse(&format!("protocol {} {name}", wasm::ID)).ok();
     }
     // The page gets the examples' names with the interpreter.
-    protocols::find(protocols::WRITTEN)?.1.ready().ok()?;
+    protocols::find(protocols::PYTHON)?.1.ready().ok()?;
     program::read(examples::source(name)?).ok()
 }
 

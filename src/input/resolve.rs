@@ -145,11 +145,11 @@ fn check_partner(address: &Address, protocol: &str) -> Result<(), Phrase> {
     let (place, _) = protocols::find(protocol)
         .ok_or_else(|| no_such("protocol", protocol, REGISTRY.iter().map(protocols::Entry::id)))?;
     // Source code and modules declare their own settings.
-    if [protocols::WRITTEN, protocols::wasm::ID].contains(&protocol) {
+    if [protocols::PYTHON, protocols::wasm::ID].contains(&protocol) {
         return Ok(());
     }
     let scenario = Scenario::new(place);
-    let settings = scenario.sheet().settings;
+    let settings = scenario.descriptor().settings;
     for (name, value) in &address.parameters {
         let Some(id) = name.strip_prefix("set.").filter(|id| *id != "rules.off") else { continue };
         let setting = (settings.iter().find(|setting| setting.id == id))

@@ -14,7 +14,7 @@ const APPEARANCE: [&str; 11] = [
     "code", "module",
 ];
 
-pub(crate) enum Target {
+pub enum Target {
     /// A share link.
     Packed(String),
     /// A scenario's text.

@@ -124,7 +124,7 @@ pub enum ActionKind {
     Command {
         /// The node commanded.
         node: NodeId,
-        /// An index into [`crate::protocol::Sheet::commands`].
+        /// An index into [`crate::protocol::Descriptor::commands`].
         command: u8,
         /// The node the command is about.
         argument: NodeId,
@@ -144,14 +144,14 @@ pub enum ActionKind {
     PlainCommand {
         /// The node that gets it.
         node: NodeId,
-        /// An index into [`crate::protocol::Sheet::commands`].
+        /// An index into [`crate::protocol::Descriptor::commands`].
         command: u8,
     },
     /// A step that the node may take at any time: `action n1 work`.
     NodeAction {
         /// The node that takes it.
         node: NodeId,
-        /// An index into [`crate::protocol::Sheet::commands`].
+        /// An index into [`crate::protocol::Descriptor::commands`].
         action: u8,
     },
     /// Sets the outcome of the node's next choice that has none yet: `choose n1 0`.
@@ -179,9 +179,9 @@ pub enum ActionKind {
 /// The most outcomes of one choice that can be named, and of one step that a search tries.
 pub const OUTCOMES_MAX: u16 = 1024;
 
-/// The call of a handler for an entry of [`crate::protocol::Sheet::commands`].
+/// The call of a handler for an entry of [`crate::protocol::Descriptor::commands`].
 #[derive(Clone, Copy)]
-pub(crate) struct CommandCall {
+pub struct CommandCall {
     pub node: NodeId,
     pub command: u8,
     /// The node itself, for a handler that takes no argument.
@@ -195,7 +195,7 @@ impl ActionKind {
     }
 
     /// The call that an operator's command or a node's action makes.
-    pub(crate) fn command_call(&self) -> Option<CommandCall> {
+    pub fn command_call(&self) -> Option<CommandCall> {
         match *self {
             ActionKind::Command { node, command, argument } => {
                 Some(CommandCall { node, command, argument })
@@ -209,12 +209,12 @@ impl ActionKind {
     }
 
     /// True if a site fails or recovers.
-    pub(crate) fn is_about_site(&self) -> bool {
+    pub fn is_about_site(&self) -> bool {
         matches!(self, ActionKind::FailSite(_) | ActionKind::RecoverSite(_))
     }
 
     /// The message that it is about.
-    pub(crate) fn message(&self) -> Option<MessageId> {
+    pub fn message(&self) -> Option<MessageId> {
         match self {
             ActionKind::Deliver(message)
             | ActionKind::Drop(message)

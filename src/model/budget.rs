@@ -64,7 +64,7 @@ const KINDS: [(BudgetedEvent, &str); 14] = [
 pub const MOST: u8 = 99;
 
 impl BudgetedEvent {
-    pub(crate) fn all() -> impl Iterator<Item = BudgetedEvent> {
+    pub fn all() -> impl Iterator<Item = BudgetedEvent> {
         KINDS.iter().map(|(kind, _)| *kind)
     }
 

@@ -9,13 +9,13 @@ pub(crate) const UNTESTED_RULES: &str = "rules";
 
 /// One limit of a verdict.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Caveat {
     /// A stable word for programs; `docs/search-reference.md` lists them.
     pub kind: &'static str,
     /// A sentence.
-    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    #[cfg_attr(feature = "typescript", ts(as = "stdx::Untranslated"))]
     pub text: Phrase,
     /// True if something declared was not checked, so that finding nothing is no pass.
     pub inconclusive: bool,
@@ -34,7 +34,7 @@ impl Caveat {
     }
 
     /// True if the line of the verdict states this note.
-    pub(crate) fn is_omission(&self) -> bool {
+    pub fn is_omission(&self) -> bool {
         self.kind == BOUND
     }
 

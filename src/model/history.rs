@@ -54,7 +54,7 @@ impl History {
     }
 
     /// The latest record of each client with its place, the newest first.
-    pub(crate) fn latest_records(&self) -> impl Iterator<Item = (usize, &OperationRecord)> {
+    pub fn latest_records(&self) -> impl Iterator<Item = (usize, &OperationRecord)> {
         let mut met = Vec::new();
         self.records().iter().enumerate().rev().filter(move |(_, record)| {
             let is_latest = !met.contains(&record.client);
@@ -69,7 +69,7 @@ impl History {
     }
 
     /// True if the records differ. Worlds from different checkpoints have equal records without sharing them.
-    pub(crate) fn differs_from(&self, other: &History) -> bool {
+    pub fn differs_from(&self, other: &History) -> bool {
         // Changes are near the end.
         !self.is_same(other) && self.records.iter().rev().ne(other.records.iter().rev())
     }

@@ -133,12 +133,12 @@ pub struct MessageId(pub u32);
 #[serde(transparent)]
 pub struct OperationId(pub u32);
 
-/// A timer of a protocol: an index into [`crate::protocol::Sheet::timers`].
+/// A timer of a protocol: an index into [`crate::protocol::Descriptor::timers`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(transparent)]
 pub struct TimerId(pub u8);
 
-/// A rule of a protocol: an index into [`crate::protocol::Sheet::rules`].
+/// A rule of a protocol: an index into [`crate::protocol::Descriptor::rules`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(transparent)]
 pub struct RuleId(pub u8);

@@ -15,7 +15,7 @@ pub struct Owner<'a> {
     pub node: NodeId,
     /// The number of nodes.
     pub nodes: u16,
-    /// The values of [`crate::protocol::Sheet::settings`], in order.
+    /// The values of [`crate::protocol::Descriptor::settings`], in order.
     pub settings: &'a [u32],
 }
 

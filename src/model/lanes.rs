@@ -8,9 +8,9 @@ use crate::model::picture::Cell;
 
 /// The steps of a run that a diagram shows together.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Lanes {
+pub struct Lanes {
     /// The first of the steps.
     pub first: u64,
     /// The number of steps from there on that the caller has already.
@@ -25,9 +25,9 @@ pub(crate) struct Lanes {
 
 /// One step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct LaneEvent {
+pub struct LaneEvent {
     /// Its time, in milliseconds.
     pub ms: u64,
     /// The node or client at which it happens.
@@ -57,9 +57,9 @@ pub(crate) struct LaneEvent {
 
 /// A message.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Arrow {
+pub struct Arrow {
     /// Its id.
     pub id: u32,
     /// The sender.
@@ -80,8 +80,8 @@ pub(crate) struct Arrow {
 
 /// A change on one lane.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub(crate) struct LaneMark {
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct LaneMark {
     /// How it is drawn.
     pub kind: LaneMarkKind,
     /// The node.
@@ -98,9 +98,9 @@ pub(crate) struct LaneMark {
 
 /// The kinds of mark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum LaneMarkKind {
+pub enum LaneMarkKind {
     /// A value at an event. One that is `Gone` says that the event's message was refused.
     Stamp,
     /// A vector clock, in `numbers`; the note names its event.
@@ -127,12 +127,12 @@ pub(crate) enum LaneMarkKind {
 #[derive(Clone, Debug, Default)]
 pub struct LaneAdditions {
     /// The changes on the lanes.
-    pub(crate) marks: Vec<LaneMark>,
+    pub marks: Vec<LaneMark>,
     /// The phase of each message that was sent.
-    pub(crate) phases: Vec<Option<Cell>>,
+    pub phases: Vec<Option<Cell>>,
     /// If only some messages carry the figure's idea: for each that was sent and does, its colour, or 0 to
     /// keep that of its period.
-    pub(crate) main: Option<Vec<Option<u64>>>,
+    pub main: Option<Vec<Option<u64>>>,
 }
 
 impl LaneMarkKind {

@@ -15,7 +15,7 @@ pub const TEXT_BYTES_MAX: usize = 32;
 
 /// A kind of operation: its word, and what belongs to it, in order. Forms are made from it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct OperationKind {
     /// The word in scenarios.
     pub name: &'static str,
@@ -177,6 +177,9 @@ impl Part for u32 {
 /// The most that one transfer moves, so that sums over all accounts stay far from any overflow.
 pub const AMOUNT_MAX: u32 = 1_000_000;
 
+/// The operations of the commit protocols, whose keys are accounts and whose values are amounts.
+pub const BANK_OPERATIONS: &[OperationKind] = &[GET, PUT, TRANSFER];
+
 impl Operation {
     /// True if the operation leaves the store as it is.
     pub fn is_read(&self) -> bool {
@@ -219,7 +222,7 @@ impl Operation {
     }
 
     /// The value in [`Self::brief`], if the operation writes one to a key or a queue.
-    pub(crate) fn brief_value(&self) -> Option<&str> {
+    pub fn brief_value(&self) -> Option<&str> {
         match self {
             Operation::Put { value, .. }
             | Operation::Append { value, .. }

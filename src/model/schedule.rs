@@ -11,7 +11,7 @@ use super::picture::Cell;
     not(any(test, target_arch = "wasm32")),
     expect(dead_code, reason = "only the page draws")
 )]
-pub(crate) struct Schedule {
+pub struct Schedule {
     pub steps: Vec<ScheduleStep>,
     /// What each transaction is for, from T1 on.
     pub titles: Vec<Phrase>,
@@ -23,8 +23,8 @@ pub(crate) struct Schedule {
 }
 
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub(crate) struct LevelName {
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct LevelName {
     /// Such as a database; may be empty.
     pub family: Phrase,
     pub name: Phrase,
@@ -36,7 +36,7 @@ pub(crate) struct LevelName {
     not(any(test, target_arch = "wasm32")),
     expect(dead_code, reason = "only the page runs these tests")
 )]
-pub(crate) struct AnomalyTest {
+pub struct AnomalyTest {
     /// Hermitage's abbreviation, such as `G1a`.
     pub anomaly: Phrase,
     /// The index of the setting that selects the transactions, and its value.
@@ -46,7 +46,7 @@ pub(crate) struct AnomalyTest {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct ScheduleStep {
+pub struct ScheduleStep {
     /// From 1; the writes of T0 are the initial values.
     pub transaction: u8,
     pub kind: StepKind,
@@ -63,9 +63,9 @@ pub(crate) struct ScheduleStep {
 
 /// What a transaction does in a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum StepKind {
+pub enum StepKind {
     Begin,
     /// It begins, and takes a snapshot.
     Snapshot,
@@ -80,7 +80,7 @@ pub(crate) enum StepKind {
     /// A statement has no effect.
     Skip,
     /// A statement starts or resumes. The steps up to the next statement belong to it.
-    #[cfg_attr(test, ts(skip))]
+    #[cfg_attr(feature = "typescript", ts(skip))]
     Statement,
 }
 

@@ -5,7 +5,7 @@ use std::ops::Deref;
 use super::ids::{ClientId, Endpoint, EndpointSet, NodeId};
 
 /// The most sites of a scenario.
-pub(crate) const SITES_MAX: u8 = 32;
+pub const SITES_MAX: u8 = 32;
 /// The most characters of a site's name.
 pub(crate) const NAME_CHARS_MAX: usize = 40;
 

@@ -29,7 +29,7 @@ pub fn staleness(records: &[OperationRecord]) -> Staleness {
 }
 
 /// The same, of some of the reads.
-pub(crate) fn staleness_of(
+pub fn staleness_of(
     records: &[OperationRecord],
     counts: &dyn Fn(&OperationRecord) -> bool,
 ) -> Staleness {

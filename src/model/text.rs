@@ -12,7 +12,7 @@ fn as_name(phrase: &Phrase) -> Marked<'_> {
 
 /// A text that is never just a client's key or value, such as a role.
 #[inline(never)]
-pub(crate) fn name<S: Serializer>(text: &dyn Say, serializer: S) -> Result<S::Ok, S::Error> {
+pub fn name<S: Serializer>(text: &dyn Say, serializer: S) -> Result<S::Ok, S::Error> {
     as_name(&text.said()).serialize(serializer)
 }
 
@@ -39,21 +39,20 @@ fn list<S: Serializer>(
 
 /// The fields of a node or a message.
 #[inline(never)]
-pub(crate) fn fields<S: Serializer>(fields: &[Field], serializer: S) -> Result<S::Ok, S::Error> {
+pub fn fields<S: Serializer>(fields: &[Field], serializer: S) -> Result<S::Ok, S::Error> {
     serializer
         .collect_seq(fields.iter().map(|it| Named { name: as_name(&it.name), value: &it.value }))
 }
 
 /// Clients' keys with their values. A protocol may add to a key, as in “lock x”.
-pub(crate) fn data<S: Serializer>(fields: &[Field], serializer: S) -> Result<S::Ok, S::Error> {
+pub fn data<S: Serializer>(fields: &[Field], serializer: S) -> Result<S::Ok, S::Error> {
     serializer.collect_seq(
         fields.iter().map(|it| Named { name: Marked::new(&it.name), value: it.value.as_str() }),
     )
 }
 
 /// Fields whose names and values are all written alike in every language.
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) fn literal<S: Serializer>(fields: &[Field], serializer: S) -> Result<S::Ok, S::Error> {
+pub fn literal<S: Serializer>(fields: &[Field], serializer: S) -> Result<S::Ok, S::Error> {
     serializer.collect_seq(
         fields.iter().map(|it| Named { name: it.name.as_str(), value: it.value.as_str() }),
     )

@@ -10,7 +10,7 @@ use crate::model::text;
 
 /// A node in words and tables.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct NodeView {
     /// The role in one word.
@@ -37,7 +37,7 @@ pub struct NodeView {
 
 /// The drawing of a role. Append only.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum Shape {
     /// A plain outline: it follows.
@@ -53,7 +53,7 @@ pub enum Shape {
 
 /// A named value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Field {
     /// The name, in the paper's words.
     pub name: Phrase,
@@ -70,7 +70,7 @@ impl Field {
 
 /// A log as a table.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct LogView {
     /// Its title.
@@ -89,7 +89,7 @@ pub const LOG_CELLS_MAX: usize = 200;
 
 /// One entry of a log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct LogCell {
     /// Its place.
@@ -113,7 +113,7 @@ pub struct WholeLog {
 
 /// The arithmetic that a protocol's safety rests on, with the numbers of a cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Formula {
     /// As the paper writes it: `R + W > N`.
@@ -195,7 +195,7 @@ pub fn larger_than_cluster(name: &str, size: u32, nodes: u16) -> Option<Phrase> 
 
 /// A quorum by size.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Quorum {
     /// Its purpose: `read`, `write`.
@@ -207,7 +207,7 @@ pub struct Quorum {
 
 /// Something measured over the whole cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Meter {
     /// The quantity: `nodes that agree`.
@@ -221,7 +221,7 @@ pub struct Meter {
 
 /// A message in words.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MessageLabel {
     /// A few characters for the pill that flies.
     pub short: Phrase,

@@ -13,7 +13,7 @@ pub struct Cluster<'a, P: Protocol> {
     protocol: PhantomData<P>,
     /// The rules that hold.
     pub rules: RuleSet,
-    /// The values of [`crate::protocol::Sheet::settings`], in order.
+    /// The values of [`crate::protocol::Descriptor::settings`], in order.
     pub settings: &'a [u32],
 }
 
@@ -41,7 +41,7 @@ pub(crate) trait Members {
 
 /// A cluster before the protocol's types are known.
 #[derive(Clone, Copy)]
-pub(crate) struct ClusterState<'a> {
+pub struct ClusterState<'a> {
     pub(crate) members: &'a dyn Members,
     pub(crate) executions: &'a [Execution],
     pub(crate) replies: &'a [(ClientId, Reply)],

@@ -53,7 +53,7 @@ pub struct Context<'a, P: Protocol> {
     pub now_ms: u64,
     /// The rules that hold.
     pub rules: RuleSet,
-    /// The values of [`Sheet::settings`], in order.
+    /// The values of [`Descriptor::settings`], in order.
     pub settings: &'a [u32],
     /// True if writes are held back: what the node writes now is not on its disk yet.
     pub is_disk_held: bool,

@@ -10,7 +10,7 @@ use crate::model::operation::Text;
 use crate::protocol::machine::Machine;
 use crate::protocol::node_module::NodeModule;
 use crate::protocol::source_code::{Debugger, SourceCode};
-use crate::protocol::{Opaque, Sheet};
+use crate::protocol::{Descriptor, Opaque};
 #[cfg(not(target_arch = "wasm32"))]
 use crate::protocol::{Protocol, machine::Typed};
 use consistency::Model;
@@ -20,14 +20,14 @@ use consistency::Model;
 pub struct Definition {
     pub(crate) source: Text,
     pub(crate) version: u32,
-    pub(crate) sheet: &'static Sheet,
+    pub(crate) descriptor: &'static Descriptor,
     pub(crate) promised: Option<Model>,
     /// True if the text says which messages a liar can make.
     pub(crate) has_lies: bool,
     /// True if the text calls `random` or `choose`.
     pub(crate) is_randomised: bool,
     /// The field that is `None` until a node has recorded its part of a snapshot.
-    pub(crate) cut: Option<Text>,
+    pub cut: Option<Text>,
     pub(crate) names: Arc<[Name]>,
     pub(crate) declarations: Arc<Declarations>,
     /// The disk of a node that never ran; it knows the text.
@@ -77,11 +77,11 @@ pub(crate) type ScriptedRun = Result<Vec<u8>, Fault>;
 
 impl Definition {
     /// One without a text, which declares nothing.
-    pub(crate) fn new(sheet: &'static Sheet, disk: Opaque) -> Self {
+    pub(crate) fn new(descriptor: &'static Descriptor, disk: Opaque) -> Self {
         Definition {
             source: "".into(),
             version: 0,
-            sheet,
+            descriptor,
             promised: None,
             has_lies: false,
             is_randomised: false,
@@ -99,7 +99,7 @@ impl Definition {
     pub(crate) fn native<P: Protocol>() -> Self {
         Definition {
             machine: Some(&Typed::<P>(std::marker::PhantomData)),
-            ..Definition::new(P::sheet(), Arc::new(P::Disk::default()))
+            ..Definition::new(P::descriptor(), Arc::new(P::Disk::default()))
         }
     }
 
@@ -122,8 +122,8 @@ impl Definition {
     }
 
     /// The protocol's description, made from the text.
-    pub fn sheet(&self) -> &'static Sheet {
-        self.sheet
+    pub fn descriptor(&self) -> &'static Descriptor {
+        self.descriptor
     }
 
     /// The declarations of the source code with its own settings; `None` for a protocol in Rust.
@@ -163,7 +163,7 @@ impl fmt::Debug for Definition {
 
 /// A name that a text may use, as an editor offers it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Name {
     /// The name.
     pub text: String,

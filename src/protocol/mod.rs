@@ -1,4 +1,4 @@
-//! The interface of a protocol: a node's state, its handlers, and a sheet that says
+//! The interface of a protocol: a node's state, its handlers, and a descriptor that says
 //! in words what it is made of.
 //!
 //! A protocol is a pure step function. It gets an input (a message, a timer, a client's request, an
@@ -11,11 +11,11 @@ pub(crate) mod choice;
 pub(crate) mod cluster;
 mod context;
 pub(crate) mod definition;
+pub(crate) mod descriptor_macros;
 pub(crate) mod draws;
 pub(crate) mod machine;
 pub(crate) mod node_module;
-pub(crate) mod observation;
-pub(crate) mod sheet_macros;
+pub mod observation;
 pub(crate) mod source_code;
 pub mod symmetry;
 pub mod tolerance;
@@ -40,20 +40,20 @@ pub(crate) use crate::protocol::context::{
     Chance, EVERY_INVARIANT, Effects, Surroundings, TimerChange,
 };
 pub use crate::protocol::definition::{Definition, Fault, Name, Source};
-use crate::protocol::observation::{LocalState, Observation};
-pub use crate::protocol::sheet_macros::{
-    CommandKind, Invariant, MessageKind, Rule, Setting, SettingRange, Sheet, TimerKind, Tone,
+pub use crate::protocol::descriptor_macros::{
+    CommandKind, Descriptor, Invariant, MessageKind, Rule, Setting, SettingRange, TimerKind, Tone,
 };
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::symmetry::Symmetry;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use consistency::Model;
 use stdx::Phrase;
 
 /// A value of one of a protocol's own types, shared until it changes.
-pub(crate) type Opaque = Arc<dyn Any + Send + Sync>;
+pub type Opaque = Arc<dyn Any + Send + Sync>;
 
 /// Returns the world's value with the type that the machine gave it.
-pub(crate) fn seen<T: Any>(value: &dyn Any) -> &T {
+pub fn seen<T: Any>(value: &dyn Any) -> &T {
     match value.downcast_ref() {
         Some(value) => value,
         None => unreachable!("a world gives a machine back what it took from it"),
@@ -74,11 +74,11 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     type Ghost: Clone + Hash + Default + Debug + Send + Sync;
 
     /// The protocol's description, in words.
-    const SHEET: &'static Sheet;
+    const DESCRIPTOR: &'static Descriptor;
 
     /// The same; another one where texts define the protocol.
-    fn sheet() -> &'static Sheet {
-        Self::SHEET
+    fn descriptor() -> &'static Descriptor {
+        Self::DESCRIPTOR
     }
 
     /// Reads a text that defines a protocol; `None` where the protocol is defined in code.
@@ -121,8 +121,8 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
         self.on_request(context, node, request);
     }
 
-    /// An operator's command: an index into [`Sheet::commands`], about `argument`. What the node does not
-    /// carry out it refuses ([`Context::refuse`]), and is then as it was: no command is lost in silence.
+    /// An operator's command: an index into [`Descriptor::commands`], about `argument`. What the node does
+    /// not carry out it refuses ([`Context::refuse`]), and is then as it was: no command is lost in silence.
     fn on_command(
         &self,
         context: &mut Context<'_, Self>,
@@ -205,7 +205,7 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     }
 
     /// Brings the history variables up to date after `touched` changed (or crashed), and reports
-    /// each invariant that is false, as an index into [`Sheet::invariants`], with the reason in
+    /// each invariant that is false, as an index into [`Descriptor::invariants`], with the reason in
     /// words.
     fn check_invariants(
         &self,
@@ -324,11 +324,11 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
         0
     }
 
-    /// The message's place in [`Sheet::messages`].
+    /// The message's place in [`Descriptor::messages`].
     fn message_kind(&self, message: &Self::Message) -> u8;
 
     /// The consistency that clients are promised with these settings while all rules hold:
-    /// [`Sheet::guarantee`] says it in words for the usual ones, and sweeps check histories
+    /// [`Descriptor::guarantee`] says it in words for the usual ones, and sweeps check histories
     /// against it.
     fn promises(&self, _nodes: u16, _settings: &[u32]) -> Model {
         Model::Linearizable

@@ -14,7 +14,7 @@ use crate::protocol::{Opaque, Protocol, seen};
 const QUIET_STEPS: usize = 4;
 
 /// A cluster at one step, before the protocol's types are known.
-pub(crate) trait Observed {
+pub trait Observed {
     fn node_count(&self) -> u16;
     fn node(&self, id: NodeId) -> Option<&Opaque>;
     fn disk(&self, id: NodeId) -> &dyn Any;
@@ -35,12 +35,12 @@ pub(crate) trait Observed {
 
 /// The recent steps of a run, the present one last.
 #[derive(Clone, Copy)]
-pub(crate) struct RecentSteps<'a> {
-    pub(crate) steps: &'a [&'a dyn Observed],
+pub struct RecentSteps<'a> {
+    pub steps: &'a [&'a dyn Observed],
     /// The number of keys that the scenario's clients use, up to three.
-    pub(crate) keys: u64,
+    pub keys: u64,
     /// True if nothing happens unless the user or a scenario makes it happen.
-    pub(crate) is_manual: bool,
+    pub is_manual: bool,
 }
 
 /// The state of one node, from which its picture is made.

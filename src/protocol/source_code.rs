@@ -20,7 +20,7 @@ pub(crate) type GhostVariables = Option<Arc<HashedValues>>;
 
 /// Values of source code with their hash.
 #[derive(Debug)]
-pub(crate) struct HashedValues {
+pub struct HashedValues {
     pub values: Opaque,
     pub hash: u64,
 }
@@ -59,7 +59,7 @@ pub(crate) trait Debugger: Send + Sync {
 }
 
 /// A part of a field that a step has changed.
-pub(crate) struct ChangedPart {
+pub struct ChangedPart {
     /// The expression that names the part: `s[3]["version"]`.
     pub path: String,
     pub change: Change,
@@ -67,7 +67,7 @@ pub(crate) struct ChangedPart {
 
 /// How the values and keys in a [`ChangedPart`] are written.
 #[derive(Clone, Copy)]
-pub(crate) enum Notation {
+pub enum Notation {
     /// As Python prints them: `(1, 4)`.
     Source,
     /// As the inspector shows them: `n2 · 4`.
@@ -75,7 +75,7 @@ pub(crate) enum Notation {
 }
 
 /// Printed values.
-pub(crate) enum Change {
+pub enum Change {
     Replaced { old: String, new: String },
     Added(String),
     Removed(String),
@@ -102,7 +102,7 @@ impl ChangedPart {
 
 /// The holder of a piece of a cluster's state.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Holder {
+pub enum Holder {
     Ghost,
     /// A node, by its index and the hash of its status and timers.
     Node(usize, u64),
@@ -116,7 +116,7 @@ pub(crate) enum Holder {
 pub(crate) type Piece<'a> = (Holder, Option<&'a Opaque>);
 
 /// Source code that has been read.
-pub(crate) trait SourceCode: Send + Sync {
+pub trait SourceCode: Send + Sync {
     fn program(&self) -> &Program;
 
     /// The names that `source` declares and the strings that it quotes, as views spell them.
@@ -162,7 +162,6 @@ pub(crate) trait SourceCode: Send + Sync {
     /// Why a property is false, with the nodes to blame.
     fn reason(&self, property: &Handler, cluster: ClusterState<'_>) -> Option<Phrase>;
     /// Gives `visit` what a property sees.
-    #[cfg(any(test, target_arch = "wasm32"))]
     fn with_inputs(
         &self,
         property: &Handler,

@@ -22,7 +22,7 @@ pub(crate) enum Event<'a, M> {
 
 /// A step at one node, before the protocol's types are known.
 pub struct NodeStep<'a> {
-    pub(crate) node: NodeId,
+    pub node: NodeId,
     pub(crate) event: Event<'a, Opaque>,
     pub(crate) before: &'a dyn Observed,
     pub(crate) after: &'a dyn Observed,

@@ -1,14 +1,15 @@
-//! Words and sheets that live as long as the process, as those of built-in protocols do. Each is kept once,
-//! so that whoever edits a text for hours adds what is new in it and nothing else; programs are not kept.
+//! Words and descriptors that live as long as the process, as those of built-in protocols do. Each is kept
+//! once, so that whoever edits a text for hours adds what is new in it and nothing else; programs are not
+//! kept.
 
 use std::sync::{Mutex, PoisonError};
 
 use crate::model::operation::OperationKind;
-use crate::protocol::{CommandKind, Invariant, MessageKind, Rule, Setting, Sheet, TimerKind};
+use crate::protocol::{CommandKind, Descriptor, Invariant, MessageKind, Rule, Setting, TimerKind};
 
 /// Sorted.
 static WORDS: Mutex<Vec<&'static str>> = Mutex::new(Vec::new());
-static SHEETS: Mutex<Vec<&'static Sheet>> = Mutex::new(Vec::new());
+static SHEETS: Mutex<Vec<&'static Descriptor>> = Mutex::new(Vec::new());
 
 /// A program makes up roles while it runs: beyond so many words no new one is kept for them.
 const ROLES_MAX: usize = 20_000;
@@ -50,7 +51,7 @@ pub(crate) fn words(texts: &[impl AsRef<str>]) -> &'static [&'static str] {
     lists[place]
 }
 
-/// The lists of a sheet that is about to be kept.
+/// The lists of a descriptor that is about to be kept.
 pub struct Lists {
     pub messages: Vec<MessageKind>,
     pub timers: Vec<TimerKind>,
@@ -61,24 +62,26 @@ pub struct Lists {
     pub operations: Vec<OperationKind>,
 }
 
-/// A sheet with these lists, kept.
-pub fn sheet(sheet: Sheet, lists: Lists) -> &'static Sheet {
+/// A descriptor with these lists, kept.
+pub fn descriptor(descriptor: Descriptor, lists: Lists) -> &'static Descriptor {
     let Lists { messages, timers, commands, rules, invariants, settings, operations } = lists;
-    let mut sheets = SHEETS.lock().unwrap_or_else(PoisonError::into_inner);
-    let is_it = |known: &&&'static Sheet| {
-        let words = |sheet: &Sheet| (sheet.title, sheet.source, sheet.guarantee, sheet.period);
-        words(known) == words(&sheet)
-            && (known.id, known.nodes_range) == (sheet.id, sheet.nodes_range)
-            && known.nodes_default == sheet.nodes_default
+    let mut descriptors = SHEETS.lock().unwrap_or_else(PoisonError::into_inner);
+    let is_it = |known: &&&'static Descriptor| {
+        let words = |descriptor: &Descriptor| {
+            (descriptor.title, descriptor.source, descriptor.guarantee, descriptor.period)
+        };
+        words(known) == words(&descriptor)
+            && (known.id, known.nodes_range) == (descriptor.id, descriptor.nodes_range)
+            && known.nodes_default == descriptor.nodes_default
             && (known.messages, known.timers) == (&messages[..], &timers[..])
             && (known.commands, known.rules) == (&commands[..], &rules[..])
             && (known.invariants, known.settings) == (&invariants[..], &settings[..])
             && known.operations == &operations[..]
     };
-    if let Some(known) = sheets.iter().find(is_it) {
+    if let Some(known) = descriptors.iter().find(is_it) {
         return known;
     }
-    let kept: &'static Sheet = Box::leak(Box::new(Sheet {
+    let kept: &'static Descriptor = Box::leak(Box::new(Descriptor {
         messages: messages.leak(),
         timers: timers.leak(),
         commands: commands.leak(),
@@ -86,8 +89,8 @@ pub fn sheet(sheet: Sheet, lists: Lists) -> &'static Sheet {
         invariants: invariants.leak(),
         settings: settings.leak(),
         operations: operations.leak(),
-        ..sheet
+        ..descriptor
     }));
-    sheets.push(kept);
+    descriptors.push(kept);
     kept
 }

@@ -12,25 +12,25 @@ mod parts;
 pub mod paxos;
 pub mod paxos_commit;
 pub mod primary_backup;
+pub mod python;
 pub mod quorum;
 pub mod raft;
 mod role_names;
 pub mod shared_memory;
-pub(crate) mod sql;
+pub mod sql;
 pub mod store;
 pub mod three_phase_commit;
 pub mod total_order;
 pub mod two_phase_commit;
 pub mod wasm;
 mod wording;
-pub mod written;
 
 use std::marker::PhantomData;
 
 use crate::lazy_modules;
 use crate::protocol::machine::{Machine, Typed};
 use crate::protocol::wording::{NodeStep, Wording};
-use crate::protocol::{Definition, Fault, Protocol, Sheet, Source};
+use crate::protocol::{Definition, Descriptor, Fault, Protocol, Source};
 use crate::world::{Config, SetupError, World};
 use stdx::{Phrase, Say};
 
@@ -38,21 +38,21 @@ use stdx::{Phrase, Say};
 #[derive(Clone, Copy)]
 pub struct Entry {
     id: &'static str,
-    /// A function rather than the sheet itself: its words come with the protocol's code.
-    sheet: fn() -> &'static Sheet,
+    /// A function rather than the descriptor itself: its words come with the protocol's code.
+    descriptor: fn() -> &'static Descriptor,
     machine: &'static dyn Machine,
 }
 
 impl Entry {
-    /// The protocol's name in scenarios, the sheet's `id`.
+    /// The protocol's name in scenarios, the descriptor's `id`.
     pub fn id(&self) -> &'static str {
         self.id
     }
 
     /// The protocol's description. Its code must be there; natively it always is, and in the page
     /// whoever makes a scenario asks [`Entry::ready`] before.
-    pub fn sheet(&self) -> &'static Sheet {
-        (self.sheet)()
+    pub fn descriptor(&self) -> &'static Descriptor {
+        (self.descriptor)()
     }
 
     /// True if its handlers make random choices in this configuration.
@@ -84,8 +84,9 @@ impl Entry {
         if config.definition.is_none() {
             config.definition = self.usual();
         }
-        let sheet = config.definition.as_ref().map_or_else(|| self.sheet(), Definition::sheet);
-        World::new(sheet, self.machine, config)
+        let descriptor =
+            config.definition.as_ref().map_or_else(|| self.descriptor(), Definition::descriptor);
+        World::new(descriptor, self.machine, config)
     }
 
     /// Reads a text that defines a protocol; `None` where this one is defined in code.
@@ -112,7 +113,7 @@ impl Entry {
     }
 
     /// True if the arithmetic holds on which safety rests.
-    pub(crate) fn is_sound(&self, nodes: u16, settings: &[u32]) -> bool {
+    pub fn is_sound(&self, nodes: u16, settings: &[u32]) -> bool {
         self.machine.formulas(nodes, settings).iter().all(|formula| formula.holds)
     }
 
@@ -128,7 +129,7 @@ impl Entry {
 /// All protocols. Append only: links hold the index.
 pub const REGISTRY: &[Entry] = &ENTRIES;
 
-/// A value with a name, by which xtask/src/split finds where the protocols' own code begins.
+/// A value with a name, by which xtask/splitter finds where the protocols' own code begins.
 static ENTRIES: [Entry; 15] = [
     entry::<raft::Raft>(),
     entry::<abd::Abd>(),
@@ -142,21 +143,25 @@ static ENTRIES: [Entry; 15] = [
     entry::<two_phase_commit::TwoPhaseCommit>(),
     entry::<three_phase_commit::ThreePhaseCommit>(),
     entry::<paxos_commit::PaxosCommit>(),
-    entry::<written::Written>(),
+    entry::<python::Python>(),
     entry::<wasm::Wasm>(),
     entry::<sql::Sql>(),
 ];
 
 const fn entry<P: Protocol>() -> Entry {
-    Entry { id: P::SHEET.id, sheet: sheet_of::<P>, machine: &Typed::<P>(PhantomData) }
+    Entry {
+        id: P::DESCRIPTOR.id,
+        descriptor: descriptor_of::<P>,
+        machine: &Typed::<P>(PhantomData),
+    }
 }
 
-fn sheet_of<P: Protocol>() -> &'static Sheet {
-    P::sheet()
+fn descriptor_of<P: Protocol>() -> &'static Descriptor {
+    P::descriptor()
 }
 
 /// The name of the protocol that a scenario's own text defines.
-pub const WRITTEN: &str = written::Written::SHEET.id;
+pub const PYTHON: &str = python::Python::DESCRIPTOR.id;
 
 /// The place and entry of a protocol in [`REGISTRY`].
 pub fn find(id: &str) -> Option<(u8, Entry)> {
@@ -167,7 +172,9 @@ pub fn find(id: &str) -> Option<(u8, Entry)> {
 /// The protocol's own words for the step that led to a world.
 pub(crate) fn wording(world: &World, step: &NodeStep<'_>) -> Option<Wording> {
     // Whatever the registry reaches is in the protocol's own module, and Raft's is part of the first load.
-    if world.config().definition.is_none() && world.sheet().id == const { raft::Raft::SHEET.id } {
+    if world.config().definition.is_none()
+        && world.descriptor().id == const { raft::Raft::DESCRIPTOR.id }
+    {
         return Some(raft::wording::wording(step));
     }
     world.wording(step)

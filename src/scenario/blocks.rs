@@ -9,7 +9,7 @@ use stdx::text_file;
 
 /// The purpose of a block.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum BlockKind {
+pub enum BlockKind {
     /// The setup and steps for which the other blocks were written.
     Start,
     Play,
@@ -91,12 +91,12 @@ impl Blocks {
         Blocks { text, kinds }
     }
 
-    pub(crate) fn has(&self, kind: BlockKind) -> bool {
+    pub fn has(&self, kind: BlockKind) -> bool {
         self.kinds >> kind as u8 & 1 == 1
     }
 
     /// True for a `start` block without moves or goals, which is that of a table.
-    pub(crate) fn are_of_cell(&self) -> bool {
+    pub fn are_of_cell(&self) -> bool {
         self.has(BlockKind::Start) && !self.has(BlockKind::Play)
     }
 
@@ -126,7 +126,7 @@ impl Blocks {
 
     /// The blocks for a cell's run: the table, and a `start` block with the table's scenario. `protocol` is
     /// that scenario's first line, if the run has another protocol.
-    pub(crate) fn for_cell(&self, start: &Scenario, protocol: Option<&str>) -> Blocks {
+    pub fn for_cell(&self, start: &Scenario, protocol: Option<&str>) -> Blocks {
         let mut text = String::new();
         for (heading, body) in self.of_kind(BlockKind::Table) {
             for line in [&heading].into_iter().chain(&body) {
@@ -154,7 +154,7 @@ impl Blocks {
 
 impl Scenario {
     /// The run for which the blocks were written: that of the `start` block, or else the scenario's own.
-    pub(crate) fn start(&self) -> Parsed<Scenario> {
+    pub fn start(&self) -> Parsed<Scenario> {
         let mut starts = self.blocks.of_kind(BlockKind::Start).into_iter();
         let Some((mut heading, mut body)) = starts.next() else { return Ok(self.without_blocks()) };
         if let Some((second, _)) = starts.next() {
@@ -177,13 +177,13 @@ impl Scenario {
     }
 
     /// The same run without moves, challenges or a table.
-    pub(crate) fn without_blocks(&self) -> Scenario {
+    pub fn without_blocks(&self) -> Scenario {
         Scenario { blocks: Blocks::default(), ..self.clone() }
     }
 
     /// This scenario with the blocks of the one that it was derived from. They were written for the
     /// original setup and steps, so a `start` block keeps those.
-    pub(crate) fn with_blocks_of(mut self, original: &Scenario) -> Scenario {
+    pub fn with_blocks_of(mut self, original: &Scenario) -> Scenario {
         let blocks = &original.blocks;
         let still_fit = blocks.is_empty()
             || blocks.has(BlockKind::Start)
@@ -206,7 +206,7 @@ pub(super) fn start_block(scenario: &Scenario) -> String {
 }
 
 /// A scenario's text with other lines between its `protocol` line and its source code.
-pub(crate) fn with_lines(scenario: &Scenario, lines: &str) -> String {
+pub fn with_lines(scenario: &Scenario, lines: &str) -> String {
     let text = print::print(scenario);
     let (protocol, source) = (text.lines().next(), &text[program::split(&text).0.len()..]);
     format!("{}\n{lines}\n{source}", protocol.unwrap_or_default())

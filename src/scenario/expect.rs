@@ -86,7 +86,7 @@ pub fn check(sim: &World, expectation: &Expectation) -> Result<(), Phrase> {
         Expectation::AllHold => match sim.violations().first() {
             None => Ok(()),
             Some(violation) => {
-                let id = sim.sheet().invariants[usize::from(violation.invariant)].id;
+                let id = sim.descriptor().invariants[usize::from(violation.invariant)].id;
                 Err(phrase!("{0}: {1}", id, violation.why))
             }
         },
@@ -136,8 +136,9 @@ pub(crate) fn fact(sim: &World, node: NodeId, name: &str) -> Option<String> {
         "log" | "committed" => sim.whole_log(node).map(|log| of_log(&log, name)),
         _ => None,
     };
-    let drawn =
-        |name| fact_of(&sim.node_view(node), sim.sheet().period, name).map(|it| it.to_string());
+    let drawn = |name| {
+        fact_of(&sim.node_view(node), sim.descriptor().period, name).map(|it| it.to_string())
+    };
     whole
         .or_else(|| drawn(name))
         .or_else(|| sim.fact(node, name))

@@ -5,7 +5,7 @@ use super::line_reader::{Line, Parsed, language_of, rule, words};
 use super::{Pace, Scenario, TextError, default_network};
 use crate::model::budget::{self, Budget, BudgetedEvent};
 use crate::model::ids::{CLIENTS_MAX, Endpoint, NodeId, RuleSet};
-use crate::protocol::Sheet;
+use crate::protocol::Descriptor;
 use crate::world::bounds::{RATE_PERMILLE_MAX, SPAN_MS_MAX};
 use crate::world::{
     ClockConditions, Config, LinkConditions, SetupError, WorkloadConditions, workload,
@@ -17,7 +17,7 @@ pub(super) fn header<'a>(
     line: &mut Line<'a>,
     keyword: &str,
     scenario: &mut Scenario,
-    sheet: &Sheet,
+    descriptor: &Descriptor,
     places: &mut HeaderPlaces,
 ) -> Parsed<bool> {
     let entry = scenario.entry();
@@ -32,7 +32,7 @@ pub(super) fn header<'a>(
     }
     match keyword {
         "nodes" => {
-            let (low, high) = sheet.nodes_range;
+            let (low, high) = descriptor.nodes_range;
             places.sizes = Some(line.place_here());
             if low > 1
                 && line.peek() == Some("1")
@@ -73,13 +73,14 @@ pub(super) fn header<'a>(
             })?;
         }
         "workload" => {
-            let names: Vec<&str> = workload::carried(sheet).map(|workload| workload.id).collect();
+            let names: Vec<&str> =
+                workload::carried(descriptor).map(|workload| workload.id).collect();
             let name = line.word("the name of a workload")?;
-            let found = workload::find(name).filter(|(_, found)| found.is_carried_by(sheet));
+            let found = workload::find(name).filter(|(_, found)| found.is_carried_by(descriptor));
             let Some((place, _)) = found else {
                 return line.error(phrase!(
                     "{0} has no workload “{1}”; expected one of: {2}",
-                    sheet.title,
+                    descriptor.title,
                     name,
                     Phrase::choices(&names.join(", "))
                 ));
@@ -109,14 +110,14 @@ pub(super) fn header<'a>(
             config.clocks.insert(node, clock);
         }
         "set" => {
-            let names: Vec<&str> = sheet.settings.iter().map(|setting| setting.id).collect();
+            let names: Vec<&str> = descriptor.settings.iter().map(|setting| setting.id).collect();
             let name = line.word("the name of a setting")?;
-            let Some(place) = sheet.setting(name) else {
+            let Some(place) = descriptor.setting(name) else {
                 return line.no_such("setting", &names);
             };
             places.sizes = Some(line.place_here());
             let word = line.word("its value")?;
-            match sheet.settings[usize::from(place)].parse(word) {
+            match descriptor.settings[usize::from(place)].parse(word) {
                 Ok(value) => config.settings[usize::from(place)] = value,
                 Err(expected) => return line.unexpected(&expected),
             }
@@ -124,7 +125,7 @@ pub(super) fn header<'a>(
         "without" => {
             let mut off = RuleSet::default();
             loop {
-                off.insert(rule(line, sheet)?);
+                off.insert(rule(line, descriptor)?);
                 if line.peek().is_none() {
                     config.rules.0 &= !off.0;
                     break;

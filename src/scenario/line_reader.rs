@@ -7,13 +7,13 @@ use crate::model::ids::{
     CLIENTS_MAX, ClientId, Endpoint, EndpointSet, NODES_MAX, NodeId, NodeSet, RuleId,
 };
 use crate::model::sites::Site;
-use crate::protocol::Sheet;
+use crate::protocol::Descriptor;
 use crate::world::bounds::SPAN_MS_MAX;
 use stdx::{Phrase, Say, phrase};
 
 /// A reader of one line, word by word; it knows where it is.
 #[derive(Clone)]
-pub(crate) struct Line<'a> {
+pub struct Line<'a> {
     number: u32,
     text: &'a str,
     /// Each word with the byte where it starts.
@@ -48,7 +48,7 @@ impl<'a> Iterator for Lines<'a> {
 
 impl<'a> Line<'a> {
     /// A line; what follows a `#` that stands alone or begins a word is a comment.
-    pub(crate) fn new(number: u32, text: &'a str) -> Self {
+    pub fn new(number: u32, text: &'a str) -> Self {
         Line { number, text, words: split(text), next: 0, sites: &[] }
     }
 
@@ -186,7 +186,7 @@ impl<'a> Line<'a> {
     }
 
     /// The line must end here.
-    pub(crate) fn end(&self) -> Parsed<()> {
+    pub fn end(&self) -> Parsed<()> {
         match self.peek() {
             None => Ok(()),
             Some(word) => {
@@ -202,7 +202,7 @@ impl<'a> Line<'a> {
 
     /// A whole number in a range.
     #[inline(never)]
-    pub(crate) fn number(&mut self, what: &str, low: u64, high: u64) -> Parsed<u64> {
+    pub fn number(&mut self, what: &str, low: u64, high: u64) -> Parsed<u64> {
         let expected = phrase!("{0}, a whole number from {1} to {2}", what, low, high);
         let word = self.word_for(&expected)?;
         let digits = word.strip_suffix("ms").unwrap_or(word);
@@ -371,7 +371,7 @@ fn split(text: &str) -> Vec<(usize, &str)> {
     words
 }
 
-pub(crate) fn node(word: &str) -> Option<NodeId> {
+pub fn node(word: &str) -> Option<NodeId> {
     NodeId::from_name(word, NODES_MAX)
 }
 
@@ -390,7 +390,7 @@ fn end(word: &str) -> Option<Option<Endpoint>> {
     endpoint(word).map(Some)
 }
 
-pub(crate) fn endpoint(word: &str) -> Option<Endpoint> {
+pub fn endpoint(word: &str) -> Option<Endpoint> {
     node(word).map(Endpoint::Node).or_else(|| client(word).map(Endpoint::Client))
 }
 
@@ -415,12 +415,12 @@ pub(crate) fn words(line: &mut Line<'_>) -> Parsed<String> {
 }
 
 #[inline(never)]
-pub(super) fn rule(line: &mut Line<'_>, sheet: &Sheet) -> Parsed<RuleId> {
+pub(super) fn rule(line: &mut Line<'_>, descriptor: &Descriptor) -> Parsed<RuleId> {
     let name = line.word("the name of a rule")?;
-    match sheet.rule(name) {
+    match descriptor.rule(name) {
         Some(rule) => Ok(rule),
         None => {
-            let names: Vec<&str> = sheet.rules.iter().map(|rule| rule.id).collect();
+            let names: Vec<&str> = descriptor.rules.iter().map(|rule| rule.id).collect();
             line.no_such("rule", &names)
         }
     }

@@ -39,7 +39,7 @@ use super::{Scenario, text};
 use stdx::wording::counted;
 
 mod actions;
-pub(crate) mod address;
+pub mod address;
 mod commands;
 mod content;
 mod delta;
@@ -48,14 +48,14 @@ mod expectations;
 mod frozen;
 mod pack;
 mod query;
-pub(crate) mod script;
+pub mod script;
 mod steps;
 mod strip;
 
 pub use error::LinkError;
 pub use frozen::shorten;
 pub use query::{from_query, to_query};
-pub(crate) use strip::is_versioned;
+pub use strip::is_versioned;
 
 use pack::{Read, Reader, Writer};
 use stdx::{Phrase, phrase};
@@ -135,7 +135,7 @@ pub fn decode(text: &str) -> Result<Link, LinkError> {
 }
 
 /// The SQL that a link holds. The reader may have a question about it, so that [`decode`] fails.
-pub(crate) fn script_of(text: &str) -> Option<String> {
+pub fn script_of(text: &str) -> Option<String> {
     content::script(&unsealed(text).ok()?).map(str::to_owned)
 }
 

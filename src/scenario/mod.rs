@@ -6,17 +6,17 @@
 use crate::model::action::{ActionKind, Input};
 use crate::model::budget::Budget;
 use crate::model::ids::{ClientId, Endpoint, EndpointSet, NodeId};
-use crate::protocol::{Definition, Sheet};
+use crate::protocol::{Definition, Descriptor};
 use crate::protocols::{self, Entry, REGISTRY};
 use crate::world::{ClientConditions, Config, LinkConditions, Schedule};
 use stdx::sorted_map::SortedMap;
 use stdx::{Phrase, Say, phrase};
 
-pub(crate) mod blocks;
-pub(crate) mod comparison;
+pub mod blocks;
+pub mod comparison;
 pub mod expect;
 mod header;
-pub(crate) mod line_reader;
+pub mod line_reader;
 pub mod link;
 mod parse;
 #[cfg(not(target_arch = "wasm32"))]
@@ -25,7 +25,7 @@ mod print;
 pub mod program;
 pub mod run;
 mod scripted;
-pub(crate) mod sites;
+pub mod sites;
 pub mod text;
 pub mod transcript;
 
@@ -79,12 +79,12 @@ impl Language {
 pub type Words = SortedMap<Language, String>;
 
 /// Tells the reader of a shared run that the notes before it were written for another run.
-pub(crate) const DEPARTURE: [&str; 2] =
+pub const DEPARTURE: [&str; 2] =
     ["From here on this run goes a way of its own.", "从这里起，这个运行走上了自己的路。"];
 
 /// The pace of a scenario after its steps.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum Pace {
     /// Messages arrive and timers fire when they are due.
@@ -229,23 +229,23 @@ impl Scenario {
     /// An empty scenario of a protocol that a text defines.
     pub fn defined(definition: Definition) -> Self {
         let is_module = definition.declarations.module.is_some();
-        let id = if is_module { protocols::wasm::ID } else { protocols::WRITTEN };
+        let id = if is_module { protocols::wasm::ID } else { protocols::PYTHON };
         let protocol = protocols::find(id).map_or(0, |(place, _)| place);
         Scenario::of(protocol, Some(definition))
     }
 
     pub(crate) fn of(protocol: u8, definition: Option<Definition>) -> Self {
-        let sheet = match &definition {
-            Some(definition) => definition.sheet(),
-            None => REGISTRY[usize::from(protocol)].sheet(),
+        let descriptor = match &definition {
+            Some(definition) => definition.descriptor(),
+            None => REGISTRY[usize::from(protocol)].descriptor(),
         };
-        let mut config = Config { definition, ..default_config(sheet) };
+        let mut config = Config { definition, ..default_config(descriptor) };
         config.nodes = config.design().and_then(|design| design.nodes).unwrap_or(config.nodes);
         // Links rely on the defaults, so only declarations that no stored source has may change them.
         let is_declared = config.module().is_some()
             || config.scripted().is_some()
             || config.design().is_some_and(|it| it.nodes.is_some() || it.budget.is_some());
-        config.clients = u8::from(!is_declared || !sheet.operations.is_empty());
+        config.clients = u8::from(!is_declared || !descriptor.operations.is_empty());
         config.network = default_network(&config);
         Scenario {
             protocol,
@@ -266,7 +266,7 @@ impl Scenario {
     }
 
     /// The entry that makes its worlds.
-    pub(crate) fn entry(&self) -> Entry {
+    pub fn entry(&self) -> Entry {
         REGISTRY[usize::from(self.protocol)].for_config(&self.config)
     }
 
@@ -276,11 +276,11 @@ impl Scenario {
         self.config.definition.as_ref().and_then(Definition::machine).is_some()
     }
 
-    /// The protocol's sheet.
-    pub fn sheet(&self) -> &'static Sheet {
+    /// The protocol's descriptor.
+    pub fn descriptor(&self) -> &'static Descriptor {
         match &self.config.definition {
-            Some(definition) => definition.sheet(),
-            None => REGISTRY[usize::from(self.protocol)].sheet(),
+            Some(definition) => definition.descriptor(),
+            None => REGISTRY[usize::from(self.protocol)].descriptor(),
         }
     }
 
@@ -296,9 +296,9 @@ impl Scenario {
 }
 
 /// The configuration of a scenario that says nothing else.
-pub fn default_config(sheet: &Sheet) -> Config {
+pub fn default_config(descriptor: &Descriptor) -> Config {
     Config {
-        nodes: sheet.nodes_default,
+        nodes: descriptor.nodes_default,
         sites: Default::default(),
         clients: 1,
         seed: 1,
@@ -307,16 +307,16 @@ pub fn default_config(sheet: &Sheet) -> Config {
         client: ClientConditions::default(),
         workload: None,
         clocks: SortedMap::new(),
-        rules: sheet.all_rules(),
+        rules: descriptor.all_rules(),
         rules_off_at: SortedMap::new(),
-        settings: sheet.settings.iter().map(|setting| setting.default).collect(),
+        settings: descriptor.settings.iter().map(|setting| setting.default).collect(),
         disks: SortedMap::new(),
         definition: None,
     }
 }
 
 /// The network of a scenario without a `network` line. With sites, its delay applies within a site.
-pub(crate) fn default_network(config: &Config) -> LinkConditions {
+pub fn default_network(config: &Config) -> LinkConditions {
     let ordered = config.design().is_some_and(|design| design.is_ordered);
     let network = LinkConditions { ordered, ..LinkConditions::default() };
     match !config.sites.is_empty() {

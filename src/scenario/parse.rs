@@ -11,7 +11,7 @@ use super::{MessageVerb, Pace, Scenario, Selector, Step, TextError, unknown_part
 use crate::model::action::{ACTION_FORMS, ActionForm, ActionKind, Input, Inputs, OUTCOMES_MAX};
 use crate::model::ids::EndpointSet;
 use crate::model::operation::Operation;
-use crate::protocol::Sheet;
+use crate::protocol::Descriptor;
 use crate::protocols;
 use crate::world::bounds::{CLOCK_MS_MAX, RATE_PERMILLE_MAX, SPAN_MS_MAX};
 use crate::world::{Config, kind_of_name};
@@ -48,7 +48,7 @@ pub(crate) fn parse_native(
     definition: crate::protocol::Definition,
 ) -> Parsed<(Scenario, Vec<u32>)> {
     parse_of(text, |line, program| {
-        let id = definition.sheet().id;
+        let id = definition.descriptor().id;
         if line.word(&format!("the name of the protocol: {id}"))? != id {
             return line.no_such("protocol", &[id]);
         }
@@ -92,7 +92,7 @@ fn parse_of(
             break protocol(&mut line, program)?;
         }
     };
-    let sheet = scenario.sheet();
+    let descriptor = scenario.descriptor();
     declare_by_settings(text, &mut scenario);
     super::sites::read(text, &mut scenario)?;
     let sites = scenario.config.sites.clone();
@@ -111,12 +111,12 @@ fn parse_of(
         }
         let keyword = line.word("a keyword")?;
         let is_header = scenario.steps.is_empty();
-        if is_header && header(&mut line, keyword, &mut scenario, sheet, &mut places)? {
+        if is_header && header(&mut line, keyword, &mut scenario, descriptor, &mut places)? {
             line.end()?;
             continue;
         }
         let before = scenario.steps.len();
-        if !step(&mut line, keyword, &mut scenario.steps, sheet, &scenario.config)? {
+        if !step(&mut line, keyword, &mut scenario.steps, descriptor, &scenario.config)? {
             return line.error(match (is_header, is_header_word(keyword)) {
                 (true, _) => {
                     phrase!(
@@ -154,11 +154,11 @@ fn parse_of(
 /// Gives a design the cluster that it declares for the scenario's settings, which other lines then override.
 /// The header reports wrong `set` lines.
 fn declare_by_settings(text: &str, scenario: &mut Scenario) {
-    let (sheet, is_design) = (scenario.sheet(), scenario.config.is_design());
+    let (descriptor, is_design) = (scenario.descriptor(), scenario.config.is_design());
     for mut line in super::sites::lines_of(text, "set").take_while(|_| is_design) {
-        if let Some(index) = line.word("").ok().and_then(|name| sheet.setting(name))
+        if let Some(index) = line.word("").ok().and_then(|name| descriptor.setting(name))
             && let Some(Ok(value)) =
-                line.peek().map(|it| sheet.settings[usize::from(index)].parse(it))
+                line.peek().map(|it| descriptor.settings[usize::from(index)].parse(it))
         {
             scenario.config.change_setting(index.into(), value);
         }
@@ -198,11 +198,11 @@ fn registered_protocol(line: &mut Line<'_>, program: Option<Program>) -> Parsed<
 ///
 /// # Errors
 /// As [`parse`].
-pub(crate) fn parse_steps(scenario: &Scenario, text: &str) -> Parsed<Vec<Step>> {
+pub fn parse_steps(scenario: &Scenario, text: &str) -> Parsed<Vec<Step>> {
     let sites = &scenario.config.sites;
     let (mut line, mut steps) = (Line::new(1, text).with_sites(sites), Vec::new());
     let keyword = line.word("a step")?;
-    if !step(&mut line, keyword, &mut steps, scenario.sheet(), &scenario.config)? {
+    if !step(&mut line, keyword, &mut steps, scenario.descriptor(), &scenario.config)? {
         return line.error(phrase!(
             "“{0}” is no step; expected {1}",
             keyword,
@@ -242,7 +242,7 @@ fn step(
     line: &mut Line<'_>,
     keyword: &str,
     steps: &mut Vec<Step>,
-    sheet: &Sheet,
+    descriptor: &Descriptor,
     config: &Config,
 ) -> Parsed<bool> {
     if let Some((_, language)) = language_of(keyword, "note") {
@@ -251,7 +251,7 @@ fn step(
     }
     let span = u64::from(SPAN_MS_MAX);
     let step = match keyword {
-        "expect" => Step::Expect(expectation(line, sheet, config)?),
+        "expect" => Step::Expect(expectation(line, descriptor, config)?),
         "run" => Step::Run(line.number("milliseconds", 1, span)? as u32),
         "at" => {
             steps.push(Step::At(line.number("a time in milliseconds", 0, CLOCK_MS_MAX)?));
@@ -261,7 +261,7 @@ fn step(
                 Some("at") => line.error_here("expected one time a line"),
                 Some(keyword) => {
                     line.word("a step")?;
-                    self::step(line, keyword, steps, sheet, config)
+                    self::step(line, keyword, steps, descriptor, config)
                 }
             };
         }
@@ -270,19 +270,19 @@ fn step(
         }
         "settle" => Step::Settle,
         "wait" => Step::Wait(line.number("milliseconds", 1, CLOCK_MS_MAX)? as u32),
-        "deliver" => Step::Message(MessageVerb::Deliver, selector(line, sheet, config)?),
-        "drop" => Step::Message(MessageVerb::Drop, selector(line, sheet, config)?),
-        "duplicate" => Step::Message(MessageVerb::Duplicate, selector(line, sheet, config)?),
+        "deliver" => Step::Message(MessageVerb::Deliver, selector(line, descriptor, config)?),
+        "drop" => Step::Message(MessageVerb::Drop, selector(line, descriptor, config)?),
+        "duplicate" => Step::Message(MessageVerb::Duplicate, selector(line, descriptor, config)?),
         "delay" => {
-            let selector = selector(line, sheet, config)?;
+            let selector = selector(line, descriptor, config)?;
             if !line.accept("by") {
                 return line.error_here("expected `by` and milliseconds");
             }
             let by_ms = line.number("milliseconds", 1, span)? as u32;
             Step::Message(MessageVerb::Delay(by_ms), selector)
         }
-        "forge" => return act(line, "lie", steps, sheet, config),
-        _ => return act(line, keyword, steps, sheet, config),
+        "forge" => return act(line, "lie", steps, descriptor, config),
+        _ => return act(line, keyword, steps, descriptor, config),
     };
     steps.push(step);
     Ok(true)
@@ -293,7 +293,7 @@ fn act(
     line: &mut Line<'_>,
     keyword: &str,
     steps: &mut Vec<Step>,
-    sheet: &Sheet,
+    descriptor: &Descriptor,
     config: &Config,
 ) -> Parsed<bool> {
     let kind = match keyword {
@@ -338,7 +338,7 @@ fn act(
             }
         }
         "rule" => {
-            let rule = rule(line, sheet)?;
+            let rule = rule(line, descriptor)?;
             let on = match line.word("on or off")? {
                 "on" => true,
                 "off" => false,
@@ -351,8 +351,8 @@ fn act(
             }
             ActionKind::SetRule { rule, on }
         }
-        "invoke" => invocation(line, sheet)?,
-        "command" | "action" => command(line, keyword, sheet, config)?,
+        "invoke" => invocation(line, descriptor)?,
+        "command" | "action" => command(line, keyword, descriptor, config)?,
         "choose" => choice(line)?,
         "loop" => ActionKind::Loop,
         _ => {
@@ -366,7 +366,7 @@ fn act(
                 steps.extend(line.nodes()?.iter().map(at));
                 return Ok(true);
             }
-            form.action(inputs(line, sheet, form)?)
+            form.action(inputs(line, descriptor, form)?)
         }
     };
     steps.push(Step::Act(kind));
@@ -395,7 +395,7 @@ fn partition(line: &mut Line<'_>, steps: &mut Vec<Step>, config: &Config) -> Par
 }
 
 /// Reads the inputs of an action whose line has them one after the other.
-fn inputs(line: &mut Line<'_>, sheet: &Sheet, form: &ActionForm) -> Parsed<Inputs> {
+fn inputs(line: &mut Line<'_>, descriptor: &Descriptor, form: &ActionForm) -> Parsed<Inputs> {
     let mut inputs = Inputs::default();
     for input in form.inputs {
         match input {
@@ -404,9 +404,9 @@ fn inputs(line: &mut Line<'_>, sheet: &Sheet, form: &ActionForm) -> Parsed<Input
             Input::claim => inputs.claim = words(line)?.into(),
             Input::client => inputs.client = line.client()?,
             Input::timer => {
-                let names: Vec<&str> = sheet.timers.iter().map(|timer| timer.name).collect();
+                let names: Vec<&str> = descriptor.timers.iter().map(|timer| timer.name).collect();
                 let names = names.join(" or ");
-                let timer = sheet.timer(line.word(&names)?);
+                let timer = descriptor.timer(line.word(&names)?);
                 inputs.timer = timer.map_or_else(|| line.unexpected(&names), Ok)?;
             }
             _ => unreachable!("the lines with other inputs have arms of their own"),
@@ -430,18 +430,23 @@ fn choice(line: &mut Line<'_>) -> Parsed<ActionKind> {
 fn command(
     line: &mut Line<'_>,
     keyword: &str,
-    sheet: &Sheet,
+    descriptor: &Descriptor,
     config: &Config,
 ) -> Parsed<ActionKind> {
     let node = line.node()?;
     let fits = |place: &u8| config.is_action(*place) == (keyword == "action");
-    let places = (0..sheet.commands.len() as u8).filter(fits);
-    let names: Vec<&str> = places.map(|place| sheet.commands[usize::from(place)].name).collect();
+    let places = (0..descriptor.commands.len() as u8).filter(fits);
+    let names: Vec<&str> =
+        places.map(|place| descriptor.commands[usize::from(place)].name).collect();
     if names.is_empty() {
-        return line.error(format!("{} has no {keyword}s", sheet.title));
+        return line.error(format!("{} has no {keyword}s", descriptor.title));
     }
     let names = names.join(" or ");
-    match sheet.command(line.word(&names)?).filter(fits).map(|it| config.command(node, it, node)) {
+    match descriptor
+        .command(line.word(&names)?)
+        .filter(fits)
+        .map(|it| config.command(node, it, node))
+    {
         Some(ActionKind::Command { command, .. }) => {
             Ok(ActionKind::Command { node, command, argument: line.node()? })
         }
@@ -451,7 +456,7 @@ fn command(
 }
 
 /// `A put x 5 to n1`: the node is optional.
-fn invocation(line: &mut Line<'_>, sheet: &Sheet) -> Parsed<ActionKind> {
+fn invocation(line: &mut Line<'_>, descriptor: &Descriptor) -> Parsed<ActionKind> {
     let client = line.client()?;
     let mut words = line.rest();
     let to = match words.as_slice() {
@@ -462,11 +467,11 @@ fn invocation(line: &mut Line<'_>, sheet: &Sheet) -> Parsed<ActionKind> {
         words.truncate(words.len() - 2);
     }
     match Operation::parse(&words) {
-        Ok(operation) if !sheet.operations.contains(&operation.kind()) => {
-            let names: Vec<&str> = sheet.operations.iter().map(|kind| kind.name).collect();
+        Ok(operation) if !descriptor.operations.contains(&operation.kind()) => {
+            let names: Vec<&str> = descriptor.operations.iter().map(|kind| kind.name).collect();
             line.error(phrase!(
                 "{0} supports no {1}; expected one of: {2}",
-                sheet.title,
+                descriptor.title,
                 operation.kind().name,
                 Phrase::choices(&names.join(", "))
             ))
@@ -481,12 +486,12 @@ fn invocation(line: &mut Line<'_>, sheet: &Sheet) -> Parsed<ActionKind> {
 }
 
 #[inline(never)]
-fn selector(line: &mut Line<'_>, sheet: &Sheet, config: &Config) -> Parsed<Selector> {
+fn selector(line: &mut Line<'_>, descriptor: &Descriptor, config: &Config) -> Parsed<Selector> {
     let (from, to) = line.link()?;
     let kind = match line.peek() {
         Some(word) if word != "by" && !word.starts_with('#') => {
             line.word("a kind of message")?;
-            Some(kind(line, sheet, config.present_name(word))?)
+            Some(kind(line, descriptor, config.present_name(word))?)
         }
         _ => None,
     };
@@ -504,14 +509,14 @@ fn selector(line: &mut Line<'_>, sheet: &Sheet, config: &Config) -> Parsed<Selec
     Ok(selector)
 }
 
-fn kind(line: &Line<'_>, sheet: &Sheet, word: &str) -> Parsed<u8> {
+fn kind(line: &Line<'_>, descriptor: &Descriptor, word: &str) -> Parsed<u8> {
     if word == "*" {
         return line.error("leave the kind out to mean any");
     }
-    match kind_of_name(sheet, word) {
+    match kind_of_name(descriptor, word) {
         Some(kind) => Ok(kind),
         None => {
-            let own = sheet.messages.iter().map(|message| message.name);
+            let own = descriptor.messages.iter().map(|message| message.name);
             let names: Vec<&str> = own.chain(["Request", "Reply"]).collect();
             line.no_such("message", &names)
         }

@@ -7,7 +7,7 @@ use super::{MessageVerb, Pace, Scenario, Selector, Step, default_network, progra
 use crate::model::action::{ActionForm, ActionKind};
 use crate::model::ids::{Endpoint, NodeSet, RuleSet};
 use crate::model::sites::Sites;
-use crate::protocol::Sheet;
+use crate::protocol::Descriptor;
 use crate::world::describe::action_line;
 use crate::world::workload::WORKLOADS;
 use crate::world::{ClientConditions, LinkConditions, WorkloadConditions, kind_name};
@@ -16,24 +16,24 @@ use stdx::{Phrase, phrase};
 
 /// Prints a scenario; parsing the result gives the same scenario.
 pub fn print(scenario: &Scenario) -> String {
-    let sheet = scenario.sheet();
+    let descriptor = scenario.descriptor();
     let sites = &scenario.config.sites;
-    let mut lines = header(scenario, sheet, sites);
+    let mut lines = header(scenario, descriptor, sites);
     if !scenario.steps.is_empty() {
         lines.push(String::new());
     }
-    lines.extend(scenario.steps.iter().map(|step| step_line(sheet, sites, step).to_string()));
+    lines.extend(scenario.steps.iter().map(|step| step_line(descriptor, sites, step).to_string()));
     lines.extend(scenario.blocks.printed().lines().map(str::to_owned));
     lines.extend(program::lines(scenario));
     lines.push(String::new());
     lines.join("\n")
 }
 
-fn header(scenario: &Scenario, sheet: &Sheet, sites: &Sites) -> Vec<String> {
+fn header(scenario: &Scenario, descriptor: &Descriptor, sites: &Sites) -> Vec<String> {
     let (config, mut default) = (&scenario.config, scenario.defaults());
     default.nodes = config.design().and_then(|design| design.nodes).unwrap_or(default.nodes);
     super::sites::count_members(sites, &mut default);
-    let mut lines = vec![format!("protocol {}", sheet.id)];
+    let mut lines = vec![format!("protocol {}", descriptor.id)];
     if let Some(module) = config.module().and(config.definition.as_ref()) {
         lines[0] += &format!(" {}", module.source());
     }
@@ -85,14 +85,14 @@ fn header(scenario: &Scenario, sheet: &Sheet, sites: &Sites) -> Vec<String> {
     for (node, clock) in &config.clocks {
         line(format!("start-clock {node} rate {} ahead {}", clock.rate_permille, clock.ahead_ms));
     }
-    for (place, setting) in sheet.settings.iter().enumerate() {
+    for (place, setting) in descriptor.settings.iter().enumerate() {
         let value = config.settings[place];
         if value != setting.default {
             line(format!("set {} {}", setting.id, setting.print(value)));
         }
     }
     let names = |off: RuleSet| {
-        let ids = off.iter().map(|rule| sheet.rules[usize::from(rule.0)].id);
+        let ids = off.iter().map(|rule| descriptor.rules[usize::from(rule.0)].id);
         ids.collect::<Vec<_>>().join(" ")
     };
     let off = RuleSet(default.rules.0 & !config.rules.0);
@@ -164,22 +164,22 @@ fn percent(permille: u32) -> String {
 }
 
 /// Prints one step of a scenario without sites.
-pub fn print_step(sheet: &Sheet, step: &Step) -> Phrase {
-    step_line(sheet, &Sites::default(), step)
+pub fn print_step(descriptor: &Descriptor, step: &Step) -> Phrase {
+    step_line(descriptor, &Sites::default(), step)
 }
 
 impl Scenario {
     /// Prints one step, with the names of this scenario's sites.
     pub fn step_text(&self, step: &Step) -> Phrase {
-        step_line(self.sheet(), &self.config.sites, step)
+        step_line(self.descriptor(), &self.config.sites, step)
     }
 }
 
-fn step_line(sheet: &Sheet, sites: &Sites, step: &Step) -> Phrase {
+fn step_line(descriptor: &Descriptor, sites: &Sites, step: &Step) -> Phrase {
     match step {
         Step::Note(language, words) => format!("note{} {words}", language.suffix()).into(),
         Step::Expect(expectation) => {
-            format!("expect {}", print_expectation(sheet, expectation)).into()
+            format!("expect {}", print_expectation(descriptor, expectation)).into()
         }
         Step::Run(ms) => format!("run {ms}").into(),
         Step::At(ms) => format!("at {ms}").into(),
@@ -187,7 +187,7 @@ fn step_line(sheet: &Sheet, sites: &Sites, step: &Step) -> Phrase {
         Step::Settle => "settle".into(),
         Step::Wait(ms) => format!("wait {ms}").into(),
         Step::Message(verb, selector) => {
-            let message = print_selector(sheet, selector);
+            let message = print_selector(descriptor, selector);
             match verb {
                 MessageVerb::Delay(by_ms) => phrase!("delay {0} by {1}", message, by_ms),
                 _ => Phrase::field(&verb.word(), &message),
@@ -196,18 +196,18 @@ fn step_line(sheet: &Sheet, sites: &Sites, step: &Step) -> Phrase {
         // Transcripts say `lie`, and so do stored scenarios.
         Step::Act(kind @ ActionKind::Lie { .. }) => {
             let form = ActionForm { line: "forge {node} {argument} {claim}", ..*kind.form() };
-            action_line(sheet, sites, &form, &kind.inputs(), "")
+            action_line(descriptor, sites, &form, &kind.inputs(), "")
         }
         // Never about a message: steps name these by link and kind.
-        Step::Act(kind) => action_line(sheet, sites, kind.form(), &kind.inputs(), ""),
+        Step::Act(kind) => action_line(descriptor, sites, kind.form(), &kind.inputs(), ""),
     }
 }
 
-fn print_selector(sheet: &Sheet, selector: &Selector) -> Phrase {
+fn print_selector(descriptor: &Descriptor, selector: &Selector) -> Phrase {
     let end = |end: Option<Endpoint>| end.map_or("*".to_owned(), |end| end.to_string());
     let mut text = end(selector.to);
     if let Some(kind) = selector.kind {
-        let _ = write!(text, " {}", kind_name(sheet, kind));
+        let _ = write!(text, " {}", kind_name(descriptor, kind));
     }
     if selector.nth > 0 {
         let _ = write!(text, " #{}", selector.nth + 1);
@@ -215,7 +215,7 @@ fn print_selector(sheet: &Sheet, selector: &Selector) -> Phrase {
     phrase!("{0}->{1}", end(selector.from), text)
 }
 
-fn print_expectation(sheet: &Sheet, expectation: &Expectation) -> String {
+fn print_expectation(descriptor: &Descriptor, expectation: &Expectation) -> String {
     match expectation {
         Expectation::Leader(Some(node)) => format!("leader {node}"),
         Expectation::Leader(None) => "leader none".to_owned(),
@@ -223,23 +223,23 @@ fn print_expectation(sheet: &Sheet, expectation: &Expectation) -> String {
         Expectation::Fact { node, fact, value } => format!("{node} {fact} {value}"),
         Expectation::Reply(client, value) => format!("reply {client} {value}"),
         Expectation::Invariant(place, violated) => {
-            let id = sheet.invariants[usize::from(*place)].id;
+            let id = descriptor.invariants[usize::from(*place)].id;
             format!("{} {id}", if *violated { "violated" } else { "holds" })
         }
         Expectation::AllHold => "all hold".to_owned(),
         Expectation::Refused => "refused".to_owned(),
         Expectation::InFlight(selector, true) => {
-            format!("message {}", print_selector(sheet, selector))
+            format!("message {}", print_selector(descriptor, selector))
         }
         Expectation::InFlight(selector, false) => {
-            format!("no message {}", print_selector(sheet, selector))
+            format!("no message {}", print_selector(descriptor, selector))
         }
         Expectation::History(model, holds) => {
             let not = if *holds { "" } else { "not " };
             format!("history {not}{}", model.info().id)
         }
         Expectation::Rule(rule, applied) => {
-            let id = sheet.rules[usize::from(rule.0)].id;
+            let id = descriptor.rules[usize::from(rule.0)].id;
             format!("{} {id}", if *applied { "applied" } else { "missed" })
         }
     }

@@ -85,7 +85,7 @@ impl Program {
 
 /// Moves an error of source code to its place in a text: that source code, or a scenario that ends with it.
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) fn placed_in(text: &str, TextError { line, column, message }: TextError) -> TextError {
+pub fn placed_in(text: &str, TextError { line, column, message }: TextError) -> TextError {
     Program::within(text).placed(Fault { line, column, message })
 }
 
@@ -93,7 +93,7 @@ pub(crate) fn placed_in(text: &str, TextError { line, column, message }: TextErr
 #[cfg(not(target_arch = "wasm32"))]
 pub fn all_errors(text: &str, first: TextError) -> Vec<TextError> {
     let program = Program::within(text);
-    let faults = protocols::written::faults(&program.source).into_iter();
+    let faults = protocols::python::faults(&program.source).into_iter();
     let errors: Vec<TextError> = faults.map(|fault| program.placed(fault)).collect();
     if errors.contains(&first) { errors } else { vec![first] }
 }
@@ -108,8 +108,8 @@ pub(super) fn definition(
     let Some(usual) = entry.define(Source::Usual) else {
         return match program {
             Some(program) => {
-                let (id, written) = (entry.id(), protocols::WRITTEN);
-                let message = format!("{id} is built in; source code follows `protocol {written}`");
+                let (id, python) = (entry.id(), protocols::PYTHON);
+                let message = format!("{id} is built in; source code follows `protocol {python}`");
                 Err(program.at_keyword(message))
             }
             None => Ok(None),
@@ -134,11 +134,11 @@ pub(super) fn definition(
 /// # Errors
 /// The first thing that is wrong with the text, with its place.
 pub fn read(text: &str) -> Result<Scenario, TextError> {
-    read_for(protocols::WRITTEN, text)
+    read_for(protocols::PYTHON, text)
 }
 
 /// The scenario of SQL alone, with the statements in their written order.
-pub(crate) fn read_sql(text: &str) -> Result<Scenario, TextError> {
+pub fn read_sql(text: &str) -> Result<Scenario, TextError> {
     read_for(protocols::sql::ID, text).map(|read| read.in_written_order().unwrap_or(read))
 }
 

@@ -88,7 +88,7 @@ pub fn step(driver: &mut dyn Driver, pace: Pace, step: &Step) -> Result<(), Step
 }
 
 /// The part of a step that is still to be carried out, so that a long one can be interrupted.
-pub(crate) enum Unfolding {
+pub enum Unfolding {
     /// All that is due by a moment, in milliseconds.
     Until(u64),
     /// So many actions of the schedule.
@@ -101,7 +101,7 @@ pub(crate) enum Unfolding {
 
 impl Unfolding {
     /// A step that begins in this world.
-    pub(crate) fn of(world: &World, step: &Step) -> Result<Self, StepError> {
+    pub fn of(world: &World, step: &Step) -> Result<Self, StepError> {
         let now_ms = world.now_ms();
         let actions = match step {
             Step::Run(span_ms) => return Ok(Self::Until(now_ms + u64::from(*span_ms))),
@@ -124,11 +124,7 @@ impl Unfolding {
     }
 
     /// Applies the next action; false if the step is over.
-    pub(crate) fn advance(
-        &mut self,
-        driver: &mut dyn Driver,
-        pace: Pace,
-    ) -> Result<bool, StepError> {
+    pub fn advance(&mut self, driver: &mut dyn Driver, pace: Pace) -> Result<bool, StepError> {
         let world = driver.world();
         let Some(action) = self.next(world, pace)? else { return Ok(false) };
         if world.step() >= ACTIONS_MAX {

@@ -12,14 +12,13 @@ const TITLES: [&str; 2] = ["Your own SQL", "你自己的 SQL"];
 
 impl Scenario {
     /// True if the title fits every run of every text.
-    #[cfg(any(test, target_arch = "wasm32"))]
-    pub(crate) fn has_default_title(&self) -> bool {
+    pub fn has_default_title(&self) -> bool {
         self.name() == TITLES[0]
     }
 
     /// This scenario's text at a level, with these steps and without narration.
     /// It opens after `shown` of the steps.
-    pub(crate) fn with_scripted_steps(
+    pub fn with_scripted_steps(
         &self,
         level: u32,
         steps: &[ScriptedStep],
@@ -40,10 +39,11 @@ impl Scenario {
     /// The text's steps in their written order. If the scenario's level cannot run the text, a
     /// database's default level replaces it: the setting's default, or the first level. `None` if the text
     /// lists no steps.
-    pub(crate) fn in_written_order(&self) -> Option<Scenario> {
+    pub fn in_written_order(&self) -> Option<Scenario> {
         let levels = (0..).zip(self.config.scripted()?);
         let possible = levels.filter_map(|(level, run)| Some((level, run.as_ref().ok()?)));
-        let (present, default) = (self.config.settings[0], self.sheet().settings.first()?.default);
+        let (present, default) =
+            (self.config.settings[0], self.descriptor().settings.first()?.default);
         let (level, actions) = possible.min_by_key(|(level, _): &(u32, _)| {
             (![present, default, 0].contains(level), level.abs_diff(present))
         })?;

@@ -58,16 +58,23 @@ fn read_lines(text: &str, scenario: &mut Scenario) -> Parsed<()> {
     }
     read_round_trips(text, &mut sites, &places)?;
     let Some(last) = places.pop() else { return Ok(()) };
-    let (sheet, config, members) = (scenario.sheet(), &mut scenario.config, sites.members());
+    let (descriptor, config, members) =
+        (scenario.descriptor(), &mut scenario.config, sites.members());
     count_members(&sites, config);
     let named = config.nodes;
     config.nodes = nodes.unwrap_or(named);
-    let (low, high) = sheet.nodes_range;
+    let (low, high) = descriptor.nodes_range;
     let homeless = EndpointSet::from(NodeSet::all(config.nodes.min(high))).without(members);
     let message = match homeless.iter().next() {
         Some(node) => phrase!("{0} is in no site; expected every node in a `site` line", node),
         None if !(low..=high).contains(&named) => {
-            phrase!("{0} takes {1} to {2|node|nodes}, here are {3}", sheet.title, low, high, named)
+            phrase!(
+                "{0} takes {1} to {2|node|nodes}, here are {3}",
+                descriptor.title,
+                low,
+                high,
+                named
+            )
         }
         None => {
             config.sites = sites;
@@ -88,7 +95,7 @@ pub(super) fn count_members(sites: &Sites, config: &mut Config) {
     }
 }
 
-pub(crate) fn name(line: &mut Line<'_>, sites: &Sites) -> Parsed<String> {
+pub fn name(line: &mut Line<'_>, sites: &Sites) -> Parsed<String> {
     let name = line.word("the name of a site")?;
     let is_allowed = |it: char| it.is_alphanumeric() || "-_.".contains(it);
     if endpoint(name).is_some() {
@@ -166,7 +173,7 @@ fn fractional_ms(word: &str) -> Option<FractionalMs> {
 }
 
 /// A note for each round trip of a text that is rounded, after the number of its line.
-pub(crate) fn rounding_notes(text: &str) -> Vec<(u32, Phrase)> {
+pub fn rounding_notes(text: &str) -> Vec<(u32, Phrase)> {
     let note = |mut line: Line<'_>| {
         let mut word = || line.word(ROUND_TRIP).ok();
         let (one, other, written) = (word()?, word()?, word()?.trim_end_matches("ms"));

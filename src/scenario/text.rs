@@ -12,7 +12,7 @@
 //! then the steps in order. A `#` begins a comment. Printing gives the one canonical form: parsing
 //! it again gives the same scenario.
 
-pub(crate) use super::parse::parse_steps;
+pub use super::parse::parse_steps;
 pub use super::parse::{parse, parse_with_lines};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use super::parse::{parse_native, parse_next_steps};

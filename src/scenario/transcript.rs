@@ -163,9 +163,9 @@ impl Writer {
 
     fn effects(&mut self) {
         let sim = &self.sim;
-        let (last, sheet) = (sim.last(), sim.sheet());
+        let (last, descriptor) = (sim.last(), sim.descriptor());
         let names = |set: crate::model::ids::RuleSet| -> Vec<&str> {
-            set.iter().map(|rule| sheet.rules[usize::from(rule.0)].id).collect()
+            set.iter().map(|rule| descriptor.rules[usize::from(rule.0)].id).collect()
         };
         if last.applied.0 != 0 {
             self.lines.push(format!("{:17}by {}", "", names(last.applied).join(", ")));
@@ -177,7 +177,7 @@ impl Writer {
             self.lines.push(format!("{:17}refused: {reason}", ""));
         }
         for violation in &sim.violations()[self.violations..] {
-            let id = sheet.invariants[usize::from(violation.invariant)].id;
+            let id = descriptor.invariants[usize::from(violation.invariant)].id;
             self.lines.push(format!("{:17}VIOLATED {id}: {}", "", violation.why));
         }
         self.violations = sim.violations().len();
@@ -269,7 +269,7 @@ pub(crate) fn report_with_causes(scenario: &Scenario) -> (Report, Vec<Cause>, Co
             return (report, vec![Cause::Replay], Coverage::default());
         }
     };
-    let sheet = scenario.sheet();
+    let descriptor = scenario.descriptor();
     let is_design = scenario.config.is_design();
     let mut writer = Writer::new(sim, is_design);
     let mut impossible: Option<(usize, StepError)> = None;
@@ -279,7 +279,7 @@ pub(crate) fn report_with_causes(scenario: &Scenario) -> (Report, Vec<Cause>, Co
             Step::Note(..) => {}
             Step::Expect(expectation) => {
                 report.expectations += 1;
-                let words = text::print_step(sheet, step);
+                let words = text::print_step(descriptor, step);
                 match expect::check(&writer.sim, expectation) {
                     Ok(()) => writer.lines.push(format!("{:17}{words}: yes", "")),
                     Err(found) => {
@@ -304,7 +304,7 @@ pub(crate) fn report_with_causes(scenario: &Scenario) -> (Report, Vec<Cause>, Co
         }
     }
     let (sim, mut lines) = writer.finish();
-    lines.insert(0, format!("# {} · {}", sheet.title, scenario.name()));
+    lines.insert(0, format!("# {} · {}", descriptor.title, scenario.name()));
     if let Some((place, error)) = impossible {
         let words = scenario.step_text(&scenario.steps[place]);
         let failure = format!("{words}: {error} (after action {})", sim.step());
@@ -375,7 +375,7 @@ fn unexpected_violations(scenario: &Scenario, sim: &World) -> Vec<(&'static str,
         .iter()
         .filter(|violation| expected.get(&violation.invariant) != Some(&true))
         .map(|violation| {
-            let id = sim.sheet().invariants[usize::from(violation.invariant)].id;
+            let id = sim.descriptor().invariants[usize::from(violation.invariant)].id;
             (id, format!("violated {id} at action {}: {}", violation.step, violation.why))
         })
         .collect()

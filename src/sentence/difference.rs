@@ -7,7 +7,7 @@ use crate::model::picture::{
 };
 use stdx::{Phrase, Say, phrase};
 
-pub(crate) struct Difference {
+pub struct Difference {
     /// Empty in a picture that the session has not completed.
     pub id: String,
     pub old: Phrase,
@@ -19,7 +19,7 @@ pub(crate) struct Difference {
 }
 
 /// The differences in a node's tiles and in its row of a matrix. Data comes before counts and status.
-pub(crate) fn differences(old: &Picture, new: &Picture, node: NodeId) -> Vec<Difference> {
+pub fn differences(old: &Picture, new: &Picture, node: NodeId) -> Vec<Difference> {
     let mut found = Differences(Vec::new());
     for parts in old.parts.iter().zip(&new.parts) {
         if let (Part::Matrix(old), Part::Matrix(new)) = parts {

@@ -55,8 +55,8 @@ pub(super) fn changes(transition: Transition<'_>, node: NodeId) -> Vec<Phrase> {
     if old.role != new.role && !new.role.is_empty() {
         found.push(phrase!("is now “{0}”", new.role));
     }
-    if old.period != new.period && !after.sheet().period.is_empty() {
-        found.push(phrase!("moves to {0} {1}", after.sheet().period, new.period));
+    if old.period != new.period && !after.descriptor().period.is_empty() {
+        found.push(phrase!("moves to {0} {1}", after.descriptor().period, new.period));
     }
     // The figure usually shows a new role again, as a status.
     if old.role == new.role {
@@ -174,7 +174,7 @@ pub(super) fn timer(
     let [old, new] = [before, after].map(|world| world.timers(step.node));
     let fired = if let Event::Timer(timer) = step.event { Some(timer) } else { None };
     if let Some(armed) = new.iter().find(|it| !old.contains(it) || Some(it.timer) == fired) {
-        let name = after.sheet().timers[usize::from(armed.timer.0)].name;
+        let name = after.descriptor().timers[usize::from(armed.timer.0)].name;
         return Some(match old.iter().any(|it| it.timer == armed.timer) {
             true if Some(armed.timer) == fired => phrase!("has nothing to do yet"),
             true => phrase!("restarts its {0} timer", name),
@@ -182,5 +182,8 @@ pub(super) fn timer(
         });
     }
     let stopped = old.iter().find(|it| !new.contains(it) && Some(it.timer) != fired)?;
-    Some(phrase!("stops its {0} timer", after.sheet().timers[usize::from(stopped.timer.0)].name))
+    Some(phrase!(
+        "stops its {0} timer",
+        after.descriptor().timers[usize::from(stopped.timer.0)].name
+    ))
 }

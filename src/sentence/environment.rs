@@ -57,7 +57,7 @@ pub(super) fn event(world: &World, action: &ActionKind) -> Phrase {
             _ => phrase!("{0}’s {1} reaches {2}", from, label, to),
         };
     }
-    let name = |rule: &RuleId| world.sheet().rules[usize::from(rule.0)].id;
+    let name = |rule: &RuleId| world.descriptor().rules[usize::from(rule.0)].id;
     let names = |nodes: &EndpointSet| listed(world.sites().names(*nodes));
     let site_name = |site: u8| world.sites()[usize::from(site)].name.clone();
     match action {

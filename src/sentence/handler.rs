@@ -154,7 +154,11 @@ pub(super) fn opening(
     }
     match step.event {
         Event::Timer(timer) => {
-            phrase!("{0}’s {1} timer fires", node, before.sheet().timers[usize::from(timer.0)].name)
+            phrase!(
+                "{0}’s {1} timer fires",
+                node,
+                before.descriptor().timers[usize::from(timer.0)].name
+            )
         }
         Event::Command(index, argument) => {
             command_opening(before, node, index, argument, has_details)
@@ -194,7 +198,7 @@ fn command_name(
     argument: NodeId,
     has_target: bool,
 ) -> Phrase {
-    let name = world.sheet().commands[usize::from(index)].name;
+    let name = world.descriptor().commands[usize::from(index)].name;
     match has_target && argument != node {
         true => phrase!("“{0}” for {1}", name, argument),
         false => phrase!("“{0}”", name),

@@ -5,12 +5,12 @@
 
 pub(crate) mod brief;
 mod clients;
-pub(crate) mod difference;
+pub mod difference;
 mod effects;
 mod environment;
 mod handler;
 mod sends;
-pub(crate) mod upcoming;
+pub mod upcoming;
 
 pub(crate) use handler::choice;
 
@@ -25,13 +25,13 @@ use stdx::{Phrase, phrase};
 
 /// An action with the worlds before and after it.
 #[derive(Clone, Copy)]
-pub(crate) struct Transition<'a> {
+pub struct Transition<'a> {
     pub before: &'a World,
     pub action: &'a ActionKind,
     pub after: &'a World,
 }
 
-pub(crate) struct Sentence {
+pub struct Sentence {
     /// The sentence without its full stop.
     pub body: Phrase,
     /// The main change, which is a part of `body`.
@@ -45,7 +45,7 @@ impl From<Phrase> for Sentence {
 }
 
 /// A transition with the protocol's wording, which may be costly to compute.
-pub(crate) struct WordedStep<'a> {
+pub struct WordedStep<'a> {
     transition: Transition<'a>,
     /// `None` if no handler ran.
     step: Option<NodeStep<'a>>,
@@ -67,7 +67,6 @@ impl<'a> Transition<'a> {
     }
 
     /// True for a significant step that changes the state of a node.
-    #[cfg(any(test, target_arch = "wasm32"))]
     pub fn changes_a_node(self) -> bool {
         let Transition { before, after, .. } = self;
         after.touched_nodes().any(|node| before.fields_hash(node) != after.fields_hash(node))

@@ -15,7 +15,7 @@ struct Group {
 pub(super) fn clauses(transition: Transition<'_>, node: NodeId, is_brief: bool) -> Vec<Phrase> {
     let Transition { before, action, after } = transition;
     let is_reply =
-        |kind: u8| before.sheet().messages.get(usize::from(kind)).is_some_and(|it| it.reply);
+        |kind: u8| before.descriptor().messages.get(usize::from(kind)).is_some_and(|it| it.reply);
     let received = action.message().and_then(|id| before.message(id));
     // A message that follows a reply is a new request, not a reply in turn.
     let sender = received.filter(|it| !is_reply(it.kind)).map(|it| it.from);

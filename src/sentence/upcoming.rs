@@ -7,11 +7,15 @@ use crate::protocol::wording::quoted;
 use crate::world::World;
 use stdx::{Phrase, phrase};
 
-pub(crate) fn upcoming(world: &World, action: &ActionKind) -> Phrase {
+pub fn upcoming(world: &World, action: &ActionKind) -> Phrase {
     match action {
         ActionKind::Wait => phrase!("time passes"),
         ActionKind::Fire { node, timer } => {
-            phrase!("{0}’s {1} timer fires", node, world.sheet().timers[usize::from(timer.0)].name)
+            phrase!(
+                "{0}’s {1} timer fires",
+                node,
+                world.descriptor().timers[usize::from(timer.0)].name
+            )
         }
         ActionKind::Crash(node) => phrase!("{0} crashes", node),
         ActionKind::Restart(node) => phrase!("{0} restarts", node),

@@ -99,7 +99,8 @@ pub(super) async fn danger(
     world: &World,
     verdicts: &[Verdict],
 ) -> Result<Option<Danger>, Undecided> {
-    let is_tried = world.sheet().operations.contains(&GET) && world.config().workload.is_none();
+    let is_tried =
+        world.descriptor().operations.contains(&GET) && world.config().workload.is_none();
     let Some(write) = Write::latest(world).filter(|_| is_tried) else { return Ok(None) };
     let danger = |miss| Danger { key: write.key.clone(), value: write.value.clone(), miss };
     let is_append = matches!(write.kind, WriteKind::Append);

@@ -195,6 +195,6 @@ fn typical_operations(world: &World) -> Vec<Operation> {
         Operation::Transfer { .. } | Operation::Lock { .. } | Operation::Unlock { .. }
     );
     let read = reads.then(|| Operation::Get { key: write.key().clone() });
-    let offered = |operation: &Operation| world.sheet().operations.contains(&operation.kind());
+    let offered = |operation: &Operation| world.descriptor().operations.contains(&operation.kind());
     [write].into_iter().chain(read).filter(offered).collect()
 }

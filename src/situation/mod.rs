@@ -16,8 +16,6 @@ mod lab;
 mod probe;
 mod remedy;
 mod steady;
-#[cfg(test)]
-mod tests;
 mod words;
 
 use std::pin::Pin;
@@ -30,10 +28,10 @@ use acknowledged::Danger;
 use job::{Job, Verdict};
 use lab::{Lab, Undecided};
 use remedy::{Failure, Remedy};
-pub(crate) use words::Sentences;
+pub use words::Sentences;
 
 /// How things stand from some step on, as long as nobody interferes with the run.
-pub(crate) struct Situation {
+pub struct Situation {
     /// The first step that it describes.
     pub from: u64,
     /// The step after which no node changes; `None` if the nodes stay busy.
@@ -60,7 +58,7 @@ impl Situation {
 }
 
 /// The experiments for one world, which proceed in slices.
-pub(crate) struct Assessment {
+pub struct Assessment {
     /// The result holds until this time: half of the time that the experiments looked ahead.
     pub expires_ms: u64,
     experiments: Pin<Box<dyn Future<Output = Option<Situation>>>>,

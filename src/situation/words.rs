@@ -20,7 +20,7 @@ const OFFICES: [&str; 4] = ["leader", "primary", "sequencer", "holder"];
 const CLOCK_OFFSET_MS_MIN: u64 = 200;
 
 /// The sentences, and the clause among them that says what fails.
-pub(crate) type Sentences = (Vec<Phrase>, Option<Phrase>);
+pub type Sentences = (Vec<Phrase>, Option<Phrase>);
 
 impl Situation {
     /// The language is that of a scenario's own wording; the page translates the rest.
@@ -183,7 +183,7 @@ fn wrong_clock(world: &World, running: &[NodeId]) -> Option<Phrase> {
         (_, 1001..) => Some(phrase!("{0}’s clock runs fast", node)),
         _ if offset_ms(&node) < CLOCK_OFFSET_MS_MIN => None,
         // A command may have corrected the clock within the node, where the world does not see it.
-        _ if !world.sheet().commands.is_empty() => None,
+        _ if !world.descriptor().commands.is_empty() => None,
         _ => Some(phrase!("{0}’s clock is off by {1} ms", node, offset_ms(&node))),
     }
 }

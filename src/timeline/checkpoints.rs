@@ -6,7 +6,7 @@ use crate::world::World;
 use stdx::sorted_map::SortedMap;
 
 /// The number of actions between two checkpoints at first. Measured: 256 actions replay in about a
-/// millisecond (see benches/results.md), a sixteenth of a frame.
+/// millisecond (see tests/benches/results.md), a sixteenth of a frame.
 const SPACING_FIRST: u64 = 256;
 /// The most checkpoints of one branch beside those at marks; beyond it every other one goes.
 const CHECKPOINTS_MAX: usize = 512;

@@ -37,12 +37,12 @@ impl Timeline {
     }
 
     /// The expectations, unchecked, each with the number of actions before it.
-    pub(crate) fn expected(&self) -> impl Iterator<Item = (u64, &Expectation)> {
+    pub fn expected(&self) -> impl Iterator<Item = (u64, &Expectation)> {
         self.expectations.each.iter().map(|it| (it.index, &it.expectation))
     }
 
     /// All expectations, and how many of them are checked after about so much more work.
-    pub(crate) fn expectations_within(&self, mut work: u64) -> (Vec<ExpectationResult>, usize) {
+    pub fn expectations_within(&self, mut work: u64) -> (Vec<ExpectationResult>, usize) {
         let (mut world, mut results, mut checked) = (self.origin.clone(), Vec::new(), 0);
         for Expected { step, index, expectation, failure } in &self.expectations.each {
             if work > 0 {
@@ -54,7 +54,7 @@ impl Timeline {
                 });
                 checked += 1;
             }
-            let text = text::print_step(world.sheet(), &Step::Expect(expectation.clone()));
+            let text = text::print_step(world.descriptor(), &Step::Expect(expectation.clone()));
             let failure = failure.get().cloned().flatten();
             results.push(ExpectationResult { step: *step, index: *index, text, failure });
         }

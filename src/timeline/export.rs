@@ -6,9 +6,12 @@ use std::ops::Range;
 use super::{BranchId, Moment, Timeline};
 use crate::model::action::{Action, ActionKind};
 use crate::scenario::bounds::STEP_ACTIONS_MAX;
+use crate::scenario::bounds::{LINK_CHARS_MAX, STEPS_MAX};
+use crate::scenario::link::{self, Link};
 use crate::scenario::run::selector_of;
 use crate::scenario::{MessageVerb, Scenario, Step};
 use crate::world::{Schedule, World};
+use stdx::{Phrase, phrase};
 
 impl Timeline {
     /// The run up to a moment as a scenario that unfolds to exactly the same actions.
@@ -28,9 +31,35 @@ impl Timeline {
         scenario
     }
 
+    /// The share link of `scenario`, which must unfold to this run up to `moment`. The link records the run, so
+    /// that a later version can tell whether it replays the same; `work` limits the replay for that record.
+    ///
+    /// # Errors
+    /// The run is longer than a link may be.
+    pub fn link(&self, scenario: Scenario, moment: Moment, work: u64) -> Result<String, Phrase> {
+        let steps = scenario.steps.len();
+        if steps > STEPS_MAX {
+            return Err(phrase!(
+                "this run has {0} steps; a link holds at most {1}",
+                steps,
+                STEPS_MAX
+            ));
+        }
+        let recorded = Some(self.record_within(moment, work));
+        let link = link::encode(&Link { scenario, recorded });
+        match link.len() {
+            ..=LINK_CHARS_MAX => Ok(link),
+            chars => Err(phrase!(
+                "the link would have {0} characters; at most {1} are taken",
+                chars,
+                LINK_CHARS_MAX
+            )),
+        }
+    }
+
     /// As [`Timeline::export`], with `notes` in the place of the scenario's own. They are sorted by index,
     /// and may include further expectations. A step with a note in its middle is split there.
-    pub(crate) fn export_with_notes(&self, moment: Moment, notes: &[(u64, Step)]) -> Scenario {
+    pub fn export_with_notes(&self, moment: Moment, notes: &[(u64, Step)]) -> Scenario {
         let mut steps = Vec::new();
         let mut notes = notes.iter().peekable();
         let mut index = 0;

@@ -12,7 +12,7 @@ const WORK_MAX: u64 = 1_000_000;
 impl Timeline {
     /// Of the properties that are false where the loop begins, the one that was last met longest ago. One
     /// that must stay true is never met.
-    pub(crate) fn failing_goal(&self, start: u64, end: u64) -> Option<&Handler> {
+    pub fn failing_goal(&self, start: u64, end: u64) -> Option<&Handler> {
         let branch = self.cursor.branch;
         let first = self.world_at(branch, start);
         let goals = self.world().config().code()?.program().goals.iter();

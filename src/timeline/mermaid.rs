@@ -34,7 +34,7 @@ impl Timeline {
                     continue;
                 }
                 ActionKind::Deliver(_) | ActionKind::Drop(_) => {
-                    let name = kind_name(world.sheet(), event.kind as u8);
+                    let name = kind_name(world.descriptor(), event.kind as u8);
                     let is_lost = matches!(action.kind, ActionKind::Drop(_));
                     diagram.arrow(&party(event.first), &party(event.second), name, is_lost);
                     continue;

@@ -5,8 +5,7 @@
 
 mod checkpoints;
 mod diagram;
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) mod edit;
+pub mod edit;
 mod expectations;
 mod export;
 mod failing_goal;
@@ -185,7 +184,7 @@ impl Timeline {
     }
 
     /// The first actions of a branch.
-    pub(crate) fn actions(&self, branch: BranchId, count: u64) -> Vec<Action> {
+    pub fn actions(&self, branch: BranchId, count: u64) -> Vec<Action> {
         (0..count).filter_map(|index| self.action(branch, index).cloned()).collect()
     }
 
@@ -219,7 +218,7 @@ impl Timeline {
 
     /// While true, the next action at the end of a manual run is the delivery of the oldest message, or else
     /// the next action by time.
-    pub(crate) fn set_continuing(&mut self, is_continuing: bool) {
+    pub fn set_continuing(&mut self, is_continuing: bool) {
         self.is_continuing = is_continuing;
     }
 
@@ -399,7 +398,7 @@ impl Timeline {
     }
 
     /// As [`Timeline::world_at`], for a caller who has a world of that branch from before the moment.
-    pub(crate) fn world_from(&self, earlier: &World, branch: BranchId, index: u64) -> World {
+    pub fn world_from(&self, earlier: &World, branch: BranchId, index: u64) -> World {
         let mut start: (u64, &World) = (earlier.step(), earlier);
         let (mut id, mut bound) = (branch, index);
         // The path to the moment leads through the branch's ancestors, each up to its fork.
@@ -441,7 +440,7 @@ impl Timeline {
     }
 
     /// As [`Timeline::run_until`], but it also stops early after so many units of work.
-    pub(crate) fn run_within(&mut self, until_ms: u64, work: u64) -> u64 {
+    pub fn run_within(&mut self, until_ms: u64, work: u64) -> u64 {
         let (mut applied, before) = (0, self.world.work());
         let violations = self.world.violations().len();
         // At random no time passes, and nothing would ever be due too late.
@@ -474,7 +473,7 @@ impl Timeline {
     }
 
     /// True if the path to the end of `branch` runs along the branch of `moment` at least up to that moment.
-    pub(crate) fn passes(&self, branch: BranchId, moment: Moment) -> bool {
+    pub fn passes(&self, branch: BranchId, moment: Moment) -> bool {
         let (mut id, mut until) = (branch, self.length(branch));
         while id != moment.branch {
             let Some((parent, at)) = self.branch(id).parent else { return false };
@@ -489,7 +488,7 @@ impl Timeline {
     }
 
     /// The steps at which the scenario's loop begins and ends, if the branch is the scenario's own run.
-    pub(crate) fn loop_of(&self, branch: BranchId) -> Option<(u64, u64)> {
+    pub fn loop_of(&self, branch: BranchId) -> Option<(u64, u64)> {
         let end = self.own_length();
         let start = self.loop_start.filter(|_| branch == BranchId(0) && self.length(branch) == end);
         Some((start?, end))

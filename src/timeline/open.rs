@@ -102,26 +102,26 @@ impl Timeline {
     }
 
     /// As [`Timeline::divergence`], from what was noted while the run was opened; nothing if that was cut.
-    pub(crate) fn noted_difference(&mut self, recorded: &Recorded) -> Option<Phrase> {
+    pub fn noted_difference(&mut self, recorded: &Recorded) -> Option<Phrase> {
         let Digest { digests, last, .. } = self.digest.take()?;
         let (actions, fingerprint) = last?;
         difference(&Recorded { actions, fingerprint, digests }, recorded)
     }
 
     /// A timeline whose steps [`Timeline::unfold`] has yet to carry out.
-    pub(crate) fn begin(scenario: Scenario) -> Result<Self, OpenError> {
+    pub fn begin(scenario: Scenario) -> Result<Self, OpenError> {
         let origin = scenario.entry().world(scenario.config.clone()).map_err(OpenError::Setup)?;
         Ok(Timeline::new(scenario, origin))
     }
 
     /// Has [`Timeline::unfold`] note what [`Timeline::noted_difference`] compares with this recording.
-    pub(crate) fn take_notes_for(&mut self, recorded: &Recorded) {
+    pub fn take_notes_for(&mut self, recorded: &Recorded) {
         self.digest = Some(Digest::new(stride(recorded.actions)));
     }
 
     /// Carries out the scenario's steps for about so many units of work. After the last one it goes to the
     /// moment that the scenario opens at, and returns true.
-    pub(crate) fn unfold(&mut self, work: u64) -> Result<bool, OpenError> {
+    pub fn unfold(&mut self, work: u64) -> Result<bool, OpenError> {
         let pace = self.scenario.pace;
         let until = self.world.work().saturating_add(work);
         while let Some(step) = self.scenario.steps.get(self.ranges.len()).cloned() {
@@ -168,7 +168,7 @@ impl Timeline {
     }
 
     /// An estimate of how far the opening is, per mille: towards the last step, or towards a bound.
-    pub(crate) fn unfolded_permille(&self) -> u64 {
+    pub fn unfolded_permille(&self) -> u64 {
         let start = self.own_length();
         let (done, left) = match self.unfolding {
             Some(Unfolding::Steps(left)) => (self.cursor.index - start, u64::from(left)),
@@ -182,7 +182,7 @@ impl Timeline {
     }
 
     /// Ends the opening where it is. The actions so far stay, and the steps that are not complete go.
-    pub(crate) fn cut(&mut self) {
+    pub fn cut(&mut self) {
         self.scenario.steps.truncate(self.ranges.len());
         (self.unfolding, self.digest, self.loop_start) = (None, None, None);
         self.seek(BranchId(0), self.scenario.open_at);

@@ -74,14 +74,15 @@ impl Timeline {
     }
 
     /// The rules that are off or were, and may protect an invariant.
-    pub(crate) fn suspected_rules(&self, invariant: u8) -> RuleSet {
-        let sheet = self.scenario.sheet();
+    pub fn suspected_rules(&self, invariant: u8) -> RuleSet {
+        let descriptor = self.scenario.descriptor();
         let mut off = self.world.rules_off_anywhere();
         self.missed(self.cursor).iter().for_each(|(_, rules)| off.0 |= rules.0);
         // Source code does not say what its rules are there for.
-        let is_untold = sheet.rules.iter().all(|rule| rule.protects.is_empty());
-        let (id, mut suspected) = (sheet.invariants[usize::from(invariant)].id, RuleSet::default());
-        for (place, rule) in (0..).map(RuleId).zip(sheet.rules) {
+        let is_untold = descriptor.rules.iter().all(|rule| rule.protects.is_empty());
+        let (id, mut suspected) =
+            (descriptor.invariants[usize::from(invariant)].id, RuleSet::default());
+        for (place, rule) in (0..).map(RuleId).zip(descriptor.rules) {
             if off.contains(place) && (is_untold || rule.protects.contains(&id)) {
                 suspected.insert(place);
             }

@@ -1,5 +1,7 @@
-//! The share of failing futures at each step, sampled in rounds so that a rough curve comes first. In
-//! a costly run, the later rounds go only to the steps around possible jumps.
+//! Estimates the *curve*: for each step, the fraction of random continuations that end in the violation.
+//!
+//! Sampling proceeds in rounds of growing size, so a rough estimate is available early. If the run is costly
+//! to simulate, later rounds sample only the steps where the fraction may rise significantly.
 
 use super::Options;
 use super::futures::{Extent, Futures};
@@ -11,40 +13,41 @@ use crate::timeline::{BranchId, Timeline};
 use crate::world::World;
 use stdx::stable_hash::hash_of;
 
-/// A run of up to so many steps is sampled at each one.
+/// In a run of at most this many steps, the chance of failure is sampled at every step.
 pub(super) const DENSE_STEPS_MAX: u64 = 200;
-/// A longer one is sampled in so many intervals at first, and bisected where its share rises by so many
-/// percentage points, up to so many samples.
+/// A long run is first sampled at the ends of `INTERVALS` equal intervals. An interval is bisected if the
+/// chance of failure rises in it by at least `BISECTED_RISE` percentage points, until `POINTS_MAX` steps are
+/// sampled.
 const INTERVALS: u64 = 16;
 const BISECTED_RISE: u32 = 20;
 const POINTS_MAX: usize = 80;
-/// The futures of each step in the first round.
+/// The number of random continuations per step in the first round of sampling.
 const FIRST_ROUND: u32 = 4;
 /// *Even* rounds sample every step. Together they may use the curve's work limit divided by this number, and
 /// at least `EVEN_WORK_MIN`. The rest is left for the steps around possible jumps.
 const EVEN_WORK_DIVISOR: u64 = 4;
 const EVEN_WORK_MIN: u64 = 25_000_000;
 
-/// A curve as it is sampled.
+/// The incremental sampling of the chance of failure after each step of a run.
 pub(super) struct Curve {
     points: Vec<(Share, World)>,
     pub inputs: Inputs,
-    /// Futures repeat the run's inputs after this step.
+    /// Random continuations repeat only those faults and requests of the run that come after this step.
     pub repeats_after: u32,
-    /// See [`Inputs::suspect`].
+    /// The step of the fault or request to blame if no earlier step matters; see [`Inputs::suspect`].
     pub suspect: u32,
     seed: u32,
-    /// The sample size that the present round aims at.
+    /// The number of random continuations per step at which the current round ends.
     pub round: u32,
-    /// The sample size of the final round.
+    /// The number of random continuations per step at which the final round ends.
     futures: u32,
-    /// The sample size that every step has reached.
+    /// The number of random continuations that every sampled step has had so far.
     even_round: u32,
-    /// The steps that the present round samples; `None` in an even round.
+    /// The steps that the current round samples; `None` if it samples all of them.
     focus: Option<Vec<u32>>,
     work_max: u64,
     pub work: u64,
-    /// The work before the last new sample, which has a limit of its own.
+    /// The value of `work` when sampling last started over. The work limit counts from there.
     resampled_at: u64,
     pub is_done: bool,
 }
@@ -54,7 +57,7 @@ fn point(timeline: &Timeline, step: u64) -> (Share, World) {
 }
 
 impl Curve {
-    /// `needed` are the steps without which the run would not fail.
+    /// Prepares the sampling. `needed` lists the steps without which the run would not fail.
     pub fn new(
         timeline: &Timeline,
         futures: &Futures,
@@ -84,12 +87,13 @@ impl Curve {
         }
     }
 
-    /// The steps that have a sample.
+    /// The counts of failing continuations, for each step that has had at least one continuation.
     pub fn shares(&self) -> Vec<Share> {
         self.points.iter().map(|(share, _)| *share).filter(|share| share.futures > 0).collect()
     }
 
-    /// Runs one future, adds a step, or begins the next round.
+    /// Does one piece of the sampling: runs one random continuation, adds a step to sample, or begins the
+    /// next round.
     pub fn advance(&mut self, timeline: &Timeline, futures: &Futures) {
         let (round, work) = (self.round, self.work - self.resampled_at);
         let is_wanted = |step| self.focus.as_ref().is_none_or(|steps| steps.contains(&step));
@@ -108,7 +112,8 @@ impl Curve {
         }
     }
 
-    /// False if all steps have their futures, or if the work is used up.
+    /// Starts the next round with up to twice the sample size. Returns false if no step needs more samples,
+    /// or if the work limit is reached.
     fn begin_round(&mut self, work: u64) -> bool {
         let (round, doubled) = (self.round, self.futures.min(2 * self.round));
         let even_work = EVEN_WORK_MIN.max(self.work_max / EVEN_WORK_DIVISOR);
@@ -129,8 +134,8 @@ impl Curve {
         goes_on
     }
 
-    /// Runs one future of a point. A future draws its own choices, so a step that only sets an outcome shares
-    /// the futures of the step before.
+    /// Runs one random continuation from `points[index]`. A continuation makes its own random choices, so a
+    /// step that only fixes the outcome of a choice shares the sample of the step before it.
     fn sample(&mut self, timeline: &Timeline, futures: &Futures, index: usize) {
         let is_shared = |index: &usize| {
             let step = self.points[*index].0.step;
@@ -152,9 +157,10 @@ impl Curve {
         }
     }
 
-    /// An input that all futures repeat makes no jump. If no earlier step makes one either, the input itself
-    /// is the cause, and the steps before it are sampled again without it. If they fail as often then,
-    /// futures repeat no inputs at all.
+    /// Samples the steps before the suspected fault again, without that fault, if none of them raises the
+    /// chance of failure. This is needed because a fault that all continuations repeat cannot show as a rise.
+    /// If the continuations still fail nearly as often, sampling starts over without repeating any fault or
+    /// request.
     fn examine_suspect(&mut self) {
         if self.repeats_after > 0 {
             let index = self.points.partition_point(|(share, _)| share.step < self.suspect);
@@ -182,7 +188,8 @@ impl Curve {
         self.resampled_at = self.work;
     }
 
-    /// The point after the largest rise whose step is not known yet.
+    /// The index in `points` of the end of the interval to bisect next: the one with the largest rise among
+    /// those that span several steps. `None` if no interval qualifies, or if `points` is full.
     fn steepest_gap(&self) -> Option<usize> {
         let rise_at = |place: &usize| {
             let rise = Rise { before: self.points[place - 1].0, after: self.points[*place].0 };

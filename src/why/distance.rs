@@ -1,7 +1,8 @@
-//! The fewest further steps to the violation, for each step from the last one backwards.
+//! Computes the *distance* of each step: the smallest number of further steps that lead to the violation.
+//! Steps are measured from the last one backwards.
 //!
-//! A reduction of the rest of the run gives an upper bound. A breadth-first search then looks for a shorter
-//! way, and makes the number exact if it ends within its limit.
+//! Delta debugging of the rest of the run gives an upper bound. A breadth-first search then looks for a
+//! shorter path, and makes the number exact if it ends within its limit.
 
 use std::cell::Cell;
 
@@ -16,12 +17,13 @@ use crate::timeline::{BranchId, Timeline};
 use crate::world::World;
 use stdx::stable_hash::hash_of;
 
-/// What may happen in the search.
+/// Tells the user which events the search for the shortest path to the violation may take.
 pub(super) const SEARCH_MODEL: &str =
     "Any order of messages and of this run’s later timeouts, faults and requests";
-/// The most states of one search.
+/// The maximum number of states in one breadth-first search.
 const STATES_MAX: u64 = 20_000;
-/// The work after which no search begins, and that after which no further step is measured.
+/// After `SEARCH_WORK_MAX` work units, no new breadth-first search starts and only upper bounds are computed.
+/// After `WORK_MAX`, no further step is measured.
 const SEARCH_WORK_MAX: u64 = 40_000_000;
 const WORK_MAX: u64 = 120_000_000;
 
@@ -31,14 +33,15 @@ enum Phase {
     Searching(Box<Breadth<Continuations>>),
 }
 
-/// The distances as they are measured.
+/// The incremental computation of how many steps each state of a run is from the violation.
 pub(super) struct Distances {
-    /// From the violation backwards.
+    /// The distances measured so far, from the step of the violation backwards.
     pub known: Vec<Distance>,
-    /// The shortest failing continuation of the last of those.
+    /// The shortest known actions that lead to the violation from the earliest step measured so far.
     shortest: Vec<Action>,
     phase: Phase,
-    /// False once a search has reached its limit: those of earlier steps are larger still.
+    /// Whether to run breadth-first searches. False once one has reached its state limit, because searches
+    /// from earlier steps would be even larger.
     searches: bool,
     pub work: u64,
     pub is_done: bool,
@@ -57,7 +60,7 @@ impl Distances {
         }
     }
 
-    /// Does a little of the work.
+    /// Does one piece of the computation, such as trying one edit of the run or advancing the search.
     pub fn advance(&mut self, timeline: &Timeline, futures: &Futures) {
         let phase = std::mem::replace(&mut self.phase, Phase::Idle);
         match self.after(phase, timeline, futures).filter(|_| self.work < WORK_MAX) {
@@ -89,7 +92,8 @@ impl Distances {
                 let (step, steps) = (last.step - 1, reduction.entries().len() as u32);
                 self.known.push(Distance { step, steps, is_exact: steps <= 1 });
                 self.shortest.clone_from(&reduction.best().actions);
-                // No time passes in the search.
+                // Simulated time does not pass in the search, so it is skipped if the known path needs a
+                // wait.
                 let waits = self.shortest.iter().any(|action| action.kind == ActionKind::Wait);
                 if steps <= 1 || waits || !self.searches || self.work > SEARCH_WORK_MAX {
                     return Some(Phase::Idle);
@@ -119,8 +123,8 @@ impl Distances {
     }
 }
 
-/// The continuations of a step. Each of the run's later inputs may happen once, at any point; a loss or a
-/// duplication may meet any message.
+/// The state space that is searched from one step of the run. Each of the run's later inputs (timeouts,
+/// faults and requests) may happen once, at any point. A loss or a duplication may affect any message.
 struct Continuations {
     start: World,
     inputs: Vec<ActionKind>,
@@ -128,13 +132,14 @@ struct Continuations {
     work: Cell<u64>,
 }
 
-/// A world, and the places of the inputs that are left.
+/// A search state: the simulation's state, and the indexes into `inputs` of the inputs not yet used.
 type State = (World, Vec<u16>);
 
 impl Continuations {
     fn new(timeline: &Timeline, futures: &Futures, step: u64) -> Self {
         let start = timeline.world_at(BranchId(0), step);
-        // Elsewhere a message that never arrives is as good as lost.
+        // Unless links are ordered or the model inspects the messages in flight, never delivering a message
+        // has the same effect as dropping it.
         let losses_matter = start.keeps_order() || start.config().declares(|it| it.reads_messages);
         let later = (step..futures.length).filter_map(|index| timeline.action(BranchId(0), index));
         let mut inputs: Vec<ActionKind> = later.map(|action| action.kind.clone()).collect();
@@ -147,7 +152,7 @@ impl Continuations {
         Continuations { start, inputs, futures: futures.clone(), work: Cell::new(0) }
     }
 
-    /// The enabled actions, each with the input that it uses up.
+    /// The actions enabled in a state, each with the index of the input that it uses up, if any.
     fn enabled(&self, (world, left): &State) -> Vec<(ActionKind, Option<u16>)> {
         let messages = || world.envelopes().map(|it| it.id);
         let arrivals = messages()

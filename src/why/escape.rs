@@ -1,4 +1,5 @@
-//! The closest future that escapes: the run itself, with as few steps added or left out as could be found.
+//! Finds the closest *escape*: a variant of the failing run that avoids the violation, with as few steps
+//! added or left out as could be found.
 
 use super::futures::{Extent, Futures};
 use super::report::Escape;
@@ -11,42 +12,44 @@ use crate::world::{Schedule, World};
 use stdx::stable_hash::hash_of;
 use stdx::{Phrase, phrase};
 
-/// The lengths of the random detours after which the run goes on as before, and the tries of each.
+/// Pairs of (length in steps, number of tries) for the random detours that are inserted into the failing run.
 const DETOURS: [(u64, u32); 6] = [(1, 32), (2, 24), (4, 16), (8, 16), (20, 16), (60, 16)];
-/// The futures that test whether the violation was only put off. Some of them must escape too.
+/// The number of random continuations that test whether a candidate only postpones the violation. At least
+/// one must avoid it.
 const CHECKS: u32 = 20;
-/// The most messages that are delivered at the end, to show the outcome.
+/// The maximum number of messages delivered at the end of a candidate run, to show its outcome.
 const ENDING_STEPS: usize = 24;
-/// The work for one fork, and for all.
+/// The limits, in work units, for the search from one branching step and for the whole search.
 const FORK_WORK_MAX: u64 = 5_000_000;
 const WORK_MAX: u64 = 30_000_000;
-/// Keeps the ids of added steps apart from those of the run.
+/// Offsets for the ids of added steps, so that these do not collide with the ids of the original steps.
 const DETOUR_IDS: u32 = 1 << 30;
 const ENDING_IDS: u32 = 1 << 31;
 
 struct Candidate {
     actions: Vec<Action>,
-    /// True if it leaves out the step after the fork, and adds none.
+    /// True if the candidate leaves out the first step after the branching point and inserts no detour.
     is_omission: bool,
-    /// The steps added and left out, and two for each failed check.
+    /// Lower is better: the number of steps added or left out, plus two for each test continuation that
+    /// failed.
     cost: usize,
     failed: u32,
 }
 
-/// The futures of one step.
+/// The search for a run that branches off the failing run at one given step and avoids the violation.
 struct Fork<'a> {
     futures: &'a Futures,
     world: World,
-    /// The rest of the run.
+    /// The steps of the failing run after the branching point.
     rest: Vec<Entry>,
-    /// For each step of a run that follows the clock, whether it happened by itself; otherwise empty.
+    /// For each step of a run driven by simulated time, whether the scheduler chose it. Empty for other runs.
     scheduled: &'a [bool],
     best: Option<Candidate>,
     work: u64,
 }
 
-/// The closest escape that leaves a run at `step`, or as shortly before it as possible. No future escapes
-/// after the step `lost_at`.
+/// Finds the most similar run that avoids the violation and diverges at `step`, or as shortly before as
+/// possible. `lost_at` is the step from which the violation is known to be unavoidable.
 pub(super) fn closest(
     timeline: &Timeline,
     futures: &Futures,
@@ -56,7 +59,7 @@ pub(super) fn closest(
 ) -> Option<Escape> {
     let actions = timeline.actions(BranchId(0), futures.length);
     let scheduled = scheduled(timeline.world_at(BranchId(0), 0), &actions);
-    // An escape must not claim the loop of its run.
+    // Branch off no later than the start of the run's final loop, or the new run would inherit the loop.
     let latest = timeline.loop_of(BranchId(0)).map_or(u64::MAX, |(start, _)| start);
     let step = u64::from(step).max(1).min(futures.length).min(latest);
     let mut from =
@@ -106,7 +109,8 @@ impl Fork<'_> {
         }
     }
 
-    /// Plays a detour and then the rest of the run, without its first `skipped` steps.
+    /// Plays `detour` and then the rest of the run without its first `skipped` steps. Keeps the result if it
+    /// avoids the violation and costs less than the best candidate so far.
     fn attempt(&mut self, detour: &[Entry], skipped: usize) {
         let mut replay = Replay::new(self.world.clone());
         let mut cost =
@@ -117,7 +121,7 @@ impl Fork<'_> {
                 cost += usize::from(replay.take(entry, Matching::Loose).is_none());
                 continue;
             }
-            // After a change, other things are due.
+            // The scheduler chose this step. After a change other events may be due, so take those instead.
             while replay.actions.len() as u64 <= self.futures.horizon(self.world.step())
                 && let Some(due) = replay.world.next_action(Schedule::ByTime)
                 && due.at_ms <= entry.action.at_ms
@@ -142,7 +146,8 @@ impl Fork<'_> {
         }
     }
 
-    /// Adds the steps that show the outcome. True if that is no violation.
+    /// Appends the steps that show a candidate's outcome: pending deliveries, or for liveness the steps until
+    /// progress. Returns true if the result is free of the violation.
     fn ends_well(&mut self, replay: &mut Replay) -> bool {
         let is_safe = |world: &World| world.violations().len() == self.world.violations().len();
         if self.futures.failure.is_liveness() {
@@ -169,14 +174,16 @@ impl Fork<'_> {
     }
 }
 
-/// A candidate that forks after `from` steps, for a user who asked about `step`.
+/// Builds the scenario and the summary for a candidate that shares `from` steps with the failing run. `step`
+/// is the step that the user asked about.
 fn told(run: &Timeline, from: u64, step: u64, candidate: &Candidate) -> Option<Escape> {
     let mut timeline =
         Timeline::open(run.export(Moment { branch: BranchId(0), index: from })).ok()?;
     timeline.seek(BranchId(0), from);
     let schedule = timeline.scenario().pace.schedule();
     for (place, action) in candidate.actions.iter().enumerate() {
-        // A scenario has a wait before a later action, unless that is due by itself.
+        // In a scenario, an action at a later time needs an explicit wait, unless the scheduler picks it
+        // anyway.
         let world = timeline.world();
         let is_due = |action: &Action| world.next_action(schedule).as_ref() == Some(action);
         if action.kind == ActionKind::Wait {
@@ -210,7 +217,7 @@ fn told(run: &Timeline, from: u64, step: u64, candidate: &Candidate) -> Option<E
             own.at_ms,
             own.text
         ),
-        // A step that was left out may come at once after all, with another choice.
+        // If the omitted action still comes next, with another random outcome, describe it as replaced.
         Some((place, (own, Some(other))))
             if !candidate.is_omission || place > 0 || own.kind == other.kind =>
         {
@@ -240,7 +247,7 @@ fn told(run: &Timeline, from: u64, step: u64, candidate: &Candidate) -> Option<E
     Some(Escape { from: from as u32, summary, text: text::print(&timeline.export(end)) })
 }
 
-/// A step in words.
+/// A step with its description, for comparing two runs.
 struct Sentence {
     step: u64,
     at_ms: u64,
@@ -248,7 +255,7 @@ struct Sentence {
     text: Phrase,
 }
 
-/// The steps after `from`, without waits and choices.
+/// Describes each step after step `from`, except waits and steps that only fix the outcome of a choice.
 fn sentences(timeline: &Timeline, from: u64) -> impl Iterator<Item = Sentence> {
     let mut replay = Replay::new(timeline.world_at(BranchId(0), from));
     (from..).map_while(|index| timeline.action(BranchId(0), index)).filter_map(move |action| {

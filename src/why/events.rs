@@ -1,4 +1,4 @@
-//! The steps and messages of a run in its own words, and the causal past of its violation.
+//! Describes the steps and messages of a run for display, and computes the causal past of its violation.
 
 use super::failure::is_fault_or_repair;
 use super::report::{Event, Events, Message};
@@ -15,13 +15,14 @@ use crate::world::{Envelope, Status, World, kind_name};
 use stdx::meter::Meter;
 use stdx::{Phrase, Say, phrase};
 
-/// The last steps of a run get labels and whole sentences. Earlier ones are drawn too close together.
+/// Only this many steps at the end of a run get labels and full sentences. Earlier steps are drawn too close
+/// together for labels.
 const LABELLED_STEPS: u64 = 500;
-/// How many messages back the previous one of a kind is looked for.
+/// How many recent messages are searched for an earlier one with the same sender, receiver and kind.
 const COMPARED_MAX: usize = 256;
 
-/// The first `length` steps of a run. The causal past is that of the steps in `roots`, and not only of the
-/// last one: an invariant may compare nodes that have never heard of each other.
+/// Describes the first `length` steps of a run, and marks the causal past of all steps in `roots`. The last
+/// step alone would not do as a root, because an invariant may compare nodes that have never communicated.
 pub(super) fn events(timeline: &Timeline, length: u64, roots: Vec<u32>) -> Events {
     let mut world = timeline.world_at(BranchId(0), 0);
     let (nodes, clients) = (world.config().nodes, world.config().clients);
@@ -35,8 +36,8 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: Vec<u32>) -> Event
         Endpoint::Client(client) => usize::from(nodes) + client.index(),
     };
     let mut ids: Vec<MessageId> = Vec::new();
-    // For each step, those that happened directly before it: on its lane, at the sender of its message,
-    // and at the nodes that it reads.
+    // `parents` has the direct happens-before predecessors of each step: the previous step of its node or
+    // client, the sending of its message, and the latest step of each node that it reads.
     let (mut parents, mut latest) = (Vec::new(), vec![0; events.lanes.len()]);
     let (mut recent, mut previous) = (RecentMessages::default(), world.clone());
     for step in 1..=length as u32 + 1 {
@@ -110,7 +111,7 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: Vec<u32>) -> Event
             && !std::mem::replace(&mut events.steps[place].is_cause, true)
         {
             open.extend(&parents[place]);
-            // A choice is set just before the step that meets it.
+            // A preceding step that fixes the outcome of this step's choice is in the causal past too.
             if is_choice(timeline, place as u64) {
                 open.push(step - 1);
             }
@@ -119,7 +120,8 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: Vec<u32>) -> Event
     events
 }
 
-/// The sentence of a step, with the outcomes that the run has set. A caption omits them if it gets too long.
+/// The description of a step, with the outcomes of its choices appended if the run fixed them and the
+/// sentence does not name them already.
 fn with_choices(sentence: &Sentence, after: &World) -> Phrase {
     let (text, choices) = (sentence.body.clone(), after.choices());
     let named = crate::sentence::choice(after);
@@ -135,7 +137,8 @@ fn with_choices(sentence: &Sentence, after: &World) -> Phrase {
     )
 }
 
-/// The changes that a sentence has no room for: parts of nested values, or those of several nodes.
+/// The state changes that a step's sentence has no room for: those inside nested values, or all changes if
+/// the step affects several nodes.
 fn changes(before: &World, after: &World) -> Vec<String> {
     if after.changed_others().next().is_some() {
         return after.touched_nodes().filter_map(|node| changes_at(before, after, node)).collect();
@@ -144,7 +147,8 @@ fn changes(before: &World, after: &World) -> Vec<String> {
     parts.map(|part| part.text()).collect()
 }
 
-/// The parts of nested values that a step of a design has changed at a running node.
+/// The parts of nested field values that a step changed at `node`. Empty unless the protocol is a design (a
+/// kind of Python model) and the node is up before and after the step.
 fn changed_parts(before: &World, after: &World, node: NodeId) -> Vec<ChangedPart> {
     let is_up = [before, after].iter().all(|it| it.status(node) == Status::Up);
     let code = after.config().code().filter(|_| is_up && after.config().is_design());
@@ -183,20 +187,21 @@ fn label(
     }
 }
 
-/// The latest messages of a design, against which the next ones are compared.
+/// The messages that a Python model has sent so far, so that a label can show what is new in the next one.
 #[derive(Default)]
 struct RecentMessages(Vec<RecentMessage>);
 
 struct RecentMessage {
-    /// The sender, the receiver and the kind.
+    /// The message's sender, its receiver, and the index of its kind.
     key: (Endpoint, Endpoint, u8),
     fields: Vec<Field>,
     label: Phrase,
 }
 
 impl RecentMessages {
-    /// The label of a message that was sent between two worlds. The stage's label has room only for the first
-    /// fields of a design's message, which are often the same in all messages.
+    /// The label of a message sent by the step from `before` to `after`. The usual short label shows only the
+    /// first fields, which are often the same in all messages, so an abridged label is rebuilt from the
+    /// fields that changed.
     fn label(&mut self, before: &World, after: &World, envelope: &Envelope) -> Phrase {
         let Some(MessageLabel { short, mut fields }) = after.message_label(envelope.id) else {
             return Phrase::default();
@@ -208,10 +213,10 @@ impl RecentMessages {
         after.put_fields_in_words(envelope.id, &mut fields);
         let key = (envelope.from, envelope.to, kind);
         let mut earlier = self.0.iter().rev().take(COMPARED_MAX).filter(|it| it.key == key);
-        let name = kind_name(after.sheet(), kind);
+        let name = kind_name(after.descriptor(), kind);
         let label = match earlier.clone().find(|it| it.fields == fields) {
             _ if !is_abridged(short.as_str(), name, &fields) => short,
-            // A copy or a retransmission reads like its original.
+            // A duplicate or a retransmission gets the same label as the original message.
             Some(original) => original.label.clone(),
             None => {
                 let (previous, changed) =
@@ -227,7 +232,7 @@ impl RecentMessages {
     }
 }
 
-/// True if a label that the source code has not chosen hides a value.
+/// True if `label` is an automatically generated message label that omits the value of some field.
 fn is_abridged(label: &str, kind: &str, fields: &[Field]) -> bool {
     let is_hidden = |it: &Field| {
         !["none", "yes", "no"].contains(&it.value.as_str()) && !label.contains(it.value.as_str())
@@ -239,7 +244,7 @@ fn is_abridged(label: &str, kind: &str, fields: &[Field]) -> bool {
     }
 }
 
-/// The values that a step has given to the fields of a node.
+/// The new values of those fields of the node `sender` that changed between `before` and `after`.
 fn new_values(before: &World, after: &World, sender: Endpoint) -> Vec<Phrase> {
     let Some(node) = sender.node() else { return Vec::new() };
     let [old, new] = [before, after].map(|world| {
@@ -249,7 +254,8 @@ fn new_values(before: &World, after: &World, sender: Endpoint) -> Vec<Phrase> {
     new.into_iter().filter(|field| !old.contains(field)).map(|field| field.value).collect()
 }
 
-/// A whole message if it has room, or else its new fields, with “…” for the others.
+/// A message label with all fields if they fit. Otherwise it has the fields for which `is_new` is true, as
+/// far as they fit, and “…” for the others.
 fn with_news(kind: &str, fields: &[Field], is_new: &dyn Fn(&Field) -> bool) -> Phrase {
     let text = |shown: &[&Field]| {
         let field = |it: &&Field| Phrase::field(&it.name.as_str().replace('_', " "), &it.value);

@@ -15,25 +15,28 @@ use crate::world::repair::{PROGRESS_MS, progress_ms, repairs};
 use crate::world::{Schedule, Violation, World};
 use stdx::{Phrase, Say, phrase};
 
-/// A run's last action may come a little before the end of its time.
+/// The time without progress, in milliseconds, that counts as a liveness violation. It is 5 % less than
+/// `PROGRESS_MS`, because a run's last action may come a little before its time is up.
 pub(super) const STALL_MS: u64 = PROGRESS_MS as u64 * 19 / 20;
-/// A client that has given up asks again within this time.
+/// A client that has given up on a request sends a new one within this many milliseconds.
 const ASKING_MS: u64 = 100;
-/// The most work of playing a run on to its deadline.
+/// The maximum work units spent on continuing a run to see whether it makes progress by its deadline.
 const DEADLINE_WORK_MAX: u64 = 20_000_000;
 
 /// A violated property.
 #[derive(Clone)]
 pub(super) enum Failure {
-    /// An invariant, by its place in the protocol's descriptor, with its [`site`].
+    /// An invariant, given by its index in the protocol's descriptor and, for a failed handler, the source
+    /// position from [`site`].
     Invariant(u8, Option<String>),
     /// A consistency model of the client history.
     Model(Model),
-    /// Something that should happen does not.
+    /// A liveness violation: `goal` is never met. `is_repaired` is true if the run ends with all faults
+    /// repaired.
     Liveness { goal: Goal, is_repaired: bool },
 }
 
-/// What should happen eventually.
+/// The condition that a liveness property requires to hold eventually.
 #[derive(Clone)]
 pub(super) enum Goal {
     /// An `eventually_` function becomes true.
@@ -44,17 +47,16 @@ pub(super) enum Goal {
     Convergence,
 }
 
-/// The property that the present branch violates by its end: an invariant, the protocol's consistency
-/// guarantee, or `liveness`.
+/// The id of the property that the timeline's current branch violates by its end: an invariant, the
+/// protocol's consistency model, or `liveness`. `None` if there is no violation.
 pub fn violated_property(timeline: &Timeline) -> Option<String> {
     let end = end_of(timeline);
     Some(Failure::first(timeline, &end)?.id(&end).to_owned())
 }
 
-/// The `eventually_` function that the present branch violates, if the cursor is at the step that shows it:
-/// the end of its loop, or else its last one.
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) fn violated_goal(timeline: &Timeline) -> Option<language::Handler> {
+/// The `eventually_` function that the current branch violates. `None` unless the cursor is at the step that
+/// shows the violation: the end of the branch's loop, or else its last step.
+pub fn violated_goal(timeline: &Timeline) -> Option<language::Handler> {
     let (branch, world) = (timeline.cursor().branch, timeline.world());
     let end = timeline.loop_of(branch).map_or(timeline.length(branch), |(_, end)| end);
     if world.step() != end || world.config().code()?.program().goals.is_empty() {
@@ -66,7 +68,8 @@ pub(crate) fn violated_goal(timeline: &Timeline) -> Option<language::Handler> {
     }
 }
 
-/// The line and column at which a handler has failed. All assertions share one invariant, as do all errors.
+/// The source line and column at which a handler failed; `None` for other violations. It tells failures
+/// apart, since all failed assertions are reported as one invariant, and so are all runtime errors.
 fn site(violation: &Violation) -> Option<String> {
     let (Some("{0} failed: {1}."), [_, problem]) =
         (violation.why.template(), violation.why.values())
@@ -76,7 +79,8 @@ fn site(violation: &Violation) -> Option<String> {
     Some(problem.as_str().split_once(':')?.0.to_owned())
 }
 
-/// The id of a property that may be named by its function.
+/// Converts the name of an `always_` or `eventually_` function to its property's id. Other names are
+/// unchanged.
 fn id_of(name: &str, world: &World) -> String {
     let mut goals = world.config().code().into_iter().flat_map(|code| &code.program().goals);
     match name.strip_prefix("always_") {
@@ -88,7 +92,7 @@ fn id_of(name: &str, world: &World) -> String {
     }
 }
 
-/// The client for which a scenario ends by expecting no answer.
+/// The client whose request must stay unanswered according to the scenario's last step, if there is one.
 fn unanswered_client(steps: &[Step], end: &World) -> Option<ClientId> {
     let Step::Expect(Expectation::Reply(client, _)) = steps.last()? else { return None };
     (expect_no_answer(end, *client).as_ref() == steps.last()).then_some(*client)
@@ -100,10 +104,11 @@ pub(super) fn end_of(timeline: &Timeline) -> World {
 }
 
 impl Failure {
-    /// The violation of a property, or else the run's first one, with its step.
+    /// Finds the violation of `property`, or the run's first violation if that is `None`, and the step at
+    /// which it occurs.
     pub fn find(timeline: &Timeline, property: Option<&str>) -> Result<(Failure, u64), Phrase> {
         let end = end_of(timeline);
-        let invariants = end.sheet().invariants;
+        let invariants = end.descriptor().invariants;
         let property = property.map(|name| id_of(name, &end));
         let property = property.as_deref();
         let invariant = invariants.iter().position(|it| Some(it.id) == property);
@@ -144,7 +149,8 @@ impl Failure {
                     .into()
             }
         })?;
-        // Any early read would violate this model; what went wrong is that the copies do not converge.
+        // Any early read would violate eventual consistency, so explain instead why the replicas do not
+        // converge.
         let failure = match failure {
             Failure::Model(Model::Eventual) if difference(&end).is_some() => {
                 Failure::Liveness { goal: Goal::Convergence, is_repaired: repairs(&end).is_empty() }
@@ -160,11 +166,11 @@ impl Failure {
     }
 
     pub fn first(timeline: &Timeline, end: &World) -> Option<Failure> {
-        // Of those of one step, the descriptor lists the main invariant first.
+        // If one step violates several invariants, take the first in the descriptor, which is the main one.
         if let Some(violation) = end.violations().iter().min_by_key(|it| (it.step, it.invariant)) {
             return Some(Failure::of(violation));
         }
-        // The order is that of a sweep.
+        // Check liveness before consistency, in the same order as a sweep does.
         stall(timeline, end, false).or_else(|| match judge_promise(end) {
             Ok((model, Verdict::Violated(_))) => Some(Failure::Model(model)),
             _ => None,
@@ -173,7 +179,7 @@ impl Failure {
 
     fn step(&self, timeline: &Timeline, end: &World) -> u64 {
         let (mut low, mut high) = (0, end.step());
-        // These are properties of the whole run.
+        // Liveness and eventual consistency are properties of the whole run, so their step is the last one.
         let is_at_end = matches!(self, Failure::Liveness { .. } | Failure::Model(Model::Eventual));
         while low < high && !is_at_end {
             let middle = (low + high) / 2;
@@ -191,19 +197,21 @@ impl Failure {
 
     pub fn id(&self, world: &World) -> &'static str {
         match self {
-            Failure::Invariant(place, _) => world.sheet().invariants[usize::from(*place)].id,
+            Failure::Invariant(place, _) => world.descriptor().invariants[usize::from(*place)].id,
             Failure::Model(model) => model.info().id,
             Failure::Liveness { .. } => LIVENESS,
         }
     }
 
-    /// The world's record of it, if it is an invariant. This costs nothing, so it is asked after every step.
+    /// The recorded violation of this invariant in `world`; always `None` for other kinds of property. This
+    /// is cheap enough to call after every step.
     pub fn violation<'a>(&self, world: &'a World) -> Option<&'a Violation> {
         let Failure::Invariant(place, own) = self else { return None };
         world.violations().iter().find(|it| it.invariant == *place && site(it) == *own)
     }
 
-    /// Why the property is false in a world; for liveness, what has not happened yet.
+    /// Explains why the property is false in `world`, or for liveness what has not happened yet. `None` if
+    /// the property holds.
     pub fn reason(&self, world: &World) -> Option<Phrase> {
         match self {
             Failure::Invariant(..) => Some(self.violation(world)?.why.clone()),
@@ -223,12 +231,12 @@ impl Failure {
 }
 
 impl Goal {
-    /// True if it has to stay true.
+    /// True for an `eventually_always_` function, which must stay true once it has become true.
     pub fn is_lasting(&self) -> bool {
         matches!(self, Goal::Property(goal) if goal.name.starts_with("always_"))
     }
 
-    /// True if it is met in a world. Only answers after the step `since` count.
+    /// True if the goal holds in `world`. A reply to a client counts only if it came after the step `since`.
     pub fn is_met(&self, world: &World, since: u64) -> bool {
         match self {
             Goal::Property(goal) => world.is_true(goal),
@@ -241,9 +249,10 @@ impl Goal {
     }
 }
 
-/// The liveness violation of a run that ends in a loop, or that has had its time after the last fault.
-/// Protocols need not converge, nor answer while something is broken, so those count only if `is_asked`, or
-/// if the scenario ends by expecting them, as the counterexamples of a search do.
+/// Finds the liveness violation of a run that ends in a loop, or that makes no progress for long enough after
+/// its last fault. Protocols need not converge, nor make progress while a fault lasts. Those cases count only
+/// if `is_asked` (the user asked about liveness), or if the scenario ends by expecting them, as the
+/// counterexamples of a search do.
 fn stall(timeline: &Timeline, end: &World, is_asked: bool) -> Option<Failure> {
     let branch = timeline.cursor().branch;
     let is_repaired = repairs(end).is_empty();
@@ -255,7 +264,7 @@ fn stall(timeline: &Timeline, end: &World, is_asked: bool) -> Option<Failure> {
     let unanswered = unanswered_client(steps, end);
     let diverges = difference(end).is_some_and(|found| steps.ends_with(&found.expectations()));
     let counts = is_asked || diverges || unanswered.is_some() || (is_repaired && end.step() > 0);
-    // The last state lasts until something is due, and for ever if nothing can happen any more.
+    // The final state lasts until the next scheduled event, or for ever if nothing can happen any more.
     let may_act =
         !end.obligatory_actions().is_empty() || end.config().declares(|it| it.reads_clock);
     let due_ms = end.next_action(Schedule::ByTime).map_or(u64::MAX, |next| next.at_ms);
@@ -282,7 +291,7 @@ fn stall(timeline: &Timeline, end: &World, is_asked: bool) -> Option<Failure> {
     left.extend((is_asked || diverges).then_some(Goal::Convergence));
     let since = world.step();
     left.retain(|goal| !goal.is_met(end, since));
-    // A run that ends before the deadline of a sweep is played on.
+    // If the run ends before the deadline that a sweep allows for progress, continue it to that deadline.
     let deadline_ms = last_fault_ms + progress_ms(end.config());
     let later = |world: &World| {
         let next = world.next_action(Schedule::ByTime).filter(|it| it.at_ms < deadline_ms)?;

@@ -1,4 +1,5 @@
-//! Seeded futures of a world: what may happen in one, and whether it ends in the violation.
+//! Plays *futures*, which are seeded random continuations from a state, and checks whether each ends in the
+//! violation.
 
 use std::iter::once;
 
@@ -12,43 +13,47 @@ use crate::world::{Schedule, World};
 use stdx::stable_hash::{Purpose, draw};
 use stdx::{Phrase, phrase};
 
-/// The fewest steps that a future gets to reach a violation.
+/// The minimum number of steps that a random continuation gets to reach a safety violation.
 const STEPS_MIN: u64 = 60;
-/// The steps that a future gets to make progress, in random order and by the clock.
+/// The number of steps that a random continuation gets to make progress: `PROGRESS_STEPS` if events come in
+/// random order, and `TIMED_PROGRESS_STEPS` if they follow simulated time.
 const PROGRESS_STEPS: u64 = 300;
 const TIMED_PROGRESS_STEPS: u64 = 2_000;
-/// The most steps of a future that waits for long timers.
+/// The maximum length in steps of a random continuation that is extended to wait for a long timer.
 const WAITING_STEPS_MAX: u64 = 50_000;
-/// The futures that must all stall for a state to count as a liveness violation.
+/// A state counts as violating liveness if this many continuations from it all fail to make progress.
 const STALLS: u64 = 6;
-/// One step in so many is an action of a design, if one is enabled.
+/// On average, one step in this many of a random continuation calls an enabled `action_` function.
 const ACTION_PERIOD: u64 = 3;
-/// Work that a world does not count: a copy of it, and an operation of a history that is checked.
+/// The work units charged for what the simulator does not count itself: `COPY_WORK` for cloning a state, and
+/// `OPERATION_WORK` for each operation in a consistency check.
 pub(super) const COPY_WORK: u64 = 100;
 const OPERATION_WORK: u64 = 300;
 
-/// How far a future is played.
+/// When a random continuation stops.
 #[derive(Clone, Copy)]
 pub(super) enum Extent {
-    /// To its horizon. A liveness property has to become true from every state, so once is not enough.
+    /// After its full length. An `eventually_` function must become true from every state, so the
+    /// continuation does not stop when the function is first true.
     Whole,
-    /// Only until it has made progress.
+    /// As soon as the liveness goal is met. A goal that must stay true still gets the full length.
     UntilProgress,
-    /// For up to so many steps.
+    /// After at most this many steps.
     Steps(u64),
 }
 
-/// The fault model of futures, and their verdict.
+/// Plays random continuations (*futures*) of a failing run, and checks them for the run's violation.
 #[derive(Clone)]
 pub(super) struct Futures {
     pub failure: Failure,
     pub schedule: Schedule,
-    /// The step of the violation in the run.
+    /// The step at which the original run violates the property.
     pub length: u64,
 }
 
 impl Futures {
-    /// The fault model in words. Futures repeat the run's inputs after the step `repeats_after`.
+    /// Describes for the user what can happen in a random continuation. The continuations repeat the run's
+    /// faults and requests after the step `repeats_after`, or none if that is `None`.
     pub fn fault_model(&self, repeats_after: Option<u32>, is_design: bool) -> Phrase {
         let order = match self.schedule {
             Schedule::Random => "Messages and timers in random order",
@@ -93,7 +98,8 @@ impl Futures {
         }
     }
 
-    /// The length of a future. It outlasts the run, or a cause long before its symptom would not show.
+    /// The maximum number of steps of a random continuation that starts at `step`. For safety it exceeds the
+    /// rest of the run, or else a cause long before its symptom would go unnoticed.
     pub fn horizon(&self, step: u64) -> u64 {
         match (self.failure.is_liveness(), self.schedule) {
             (true, Schedule::Random) => PROGRESS_STEPS,
@@ -102,7 +108,7 @@ impl Futures {
         }
     }
 
-    /// True if a world violates the property.
+    /// True if the state `world` violates the property. For liveness, this is judged by random continuations.
     pub fn is_violated(&self, world: &World, work: &mut u64) -> bool {
         match self.failure {
             Failure::Invariant(..) => self.failure.violation(world).is_some(),
@@ -110,7 +116,8 @@ impl Futures {
                 *work += OPERATION_WORK * (1 + world.history().records().len() as u64);
                 self.failure.reason(world).is_some()
             }
-            // Its own future is the one that a link replays.
+            // The first continuation keeps the run's own seed, because that is the one that a shared link
+            // replays.
             Failure::Liveness { .. } => {
                 let futures = once(world.clone()).chain((1..STALLS).map(|seed| world.fork(seed)));
                 { futures }.all(|it| self.play(it, Extent::UntilProgress, work, &mut drop))
@@ -118,7 +125,7 @@ impl Futures {
         }
     }
 
-    /// True if the future of this seed ends in the violation.
+    /// True if the random continuation of `world` with this seed ends in the violation.
     pub fn fails(&self, world: &World, seed: u64, work: &mut u64) -> bool {
         self.play(world.fork(seed), Extent::Whole, work, &mut drop)
     }
@@ -130,7 +137,8 @@ impl Futures {
         }
     }
 
-    /// Plays a fork, and passes on its actions. True if it ends in the violation.
+    /// Continues `world` at random, and passes each action to `record`. Returns true if the continuation ends
+    /// in the violation.
     pub fn play(
         &self,
         mut world: World,
@@ -162,18 +170,20 @@ impl Futures {
         fails
     }
 
-    /// True if further steps cannot change the verdict. A history is complete once no client waits.
+    /// True if further steps cannot change the verdict: the invariant is violated, or, for a consistency
+    /// model, no client is waiting for a reply.
     pub fn is_decided(&self, world: &World) -> bool {
         match self.failure {
-            Failure::Model(_) if !world.sheet().operations.is_empty() => {
+            Failure::Model(_) if !world.descriptor().operations.is_empty() => {
                 (0..world.config().clients).all(|client| world.is_idle(ClientId(client)))
             }
             _ => self.failure.violation(world).is_some(),
         }
     }
 
-    /// True if a goal is not reached. One that has to stay true or to recur is judged by the end of the
-    /// future, or by its last state if nothing can happen any more.
+    /// Continues `world`, and returns true if the liveness goal is not reached. A goal that must stay true or
+    /// recur is judged on the later part of the continuation, or on its last state if nothing more can
+    /// happen.
     fn stalls(
         &self,
         world: &mut World,
@@ -205,7 +215,7 @@ impl Futures {
                 _ => self.next(world, work),
             };
             let Some(next) = next else { return !is_met };
-            // Heartbeats would use up the steps before a long timer fires.
+            // Extend the continuation while a long timer is pending, or heartbeats would use up its steps.
             if waits && (world.step() - since).is_multiple_of(steps / 2) {
                 let earlier = std::mem::replace(&mut timers, world.due_times().collect());
                 if timers.iter().any(|timer| timer.1 <= until_ms && earlier.contains(timer)) {
@@ -223,8 +233,9 @@ impl Futures {
         }
     }
 
-    /// The next step of a future: that of the schedule, or now and then an action of a design.
-    /// Progress must not depend on an action that need not happen.
+    /// Picks the next action of a random continuation: the scheduler's, or sometimes an `action_` function of
+    /// the model. For liveness, actions without fairness are never picked, since progress must not depend on
+    /// them.
     pub fn next(&self, world: &World, work: &mut u64) -> Option<Action> {
         let mut next = world.next_action(self.schedule);
         if let Some(Action { kind, .. }) = &mut next
@@ -242,7 +253,7 @@ impl Futures {
         if next.is_some() && below(0, ACTION_PERIOD) > 0 {
             return next;
         }
-        let end = world.sheet().commands.len();
+        let end = world.descriptor().commands.len();
         let at = |node| (end - design.actions..end).map(move |place| (NodeId(node), place as u8));
         let mut untried: Vec<_> = (0..config.nodes).flat_map(at).collect();
         while !untried.is_empty() {
@@ -257,14 +268,15 @@ impl Futures {
                 return Some(kind.at(world.now_ms()));
             }
         }
-        // Code may wait for the clock, which stands still where nothing happens.
+        // The model may be polling the clock, which does not advance without events, so let time pass.
         let wait =
             || ActionKind::Wait.at(world.now_ms() + 1 + below(0, 1 + longest_span_ms(world) / 4));
         next.or_else(|| design.reads_clock.then(wait))
     }
 }
 
-/// The longest time for which source code may wait.
+/// An estimate of the longest time that a Python model may wait, in milliseconds: the largest number in its
+/// source or settings, capped at 100,000.
 fn longest_span_ms(world: &World) -> u64 {
     let config = world.config();
     let Some(design) = config.design() else { return 0 };

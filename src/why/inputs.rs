@@ -1,7 +1,9 @@
-//! The steps of a run that a future would never take by itself, and their repetition in a future.
+//! The *inputs* of a run (faults, repairs and requests), which a random continuation would never produce by
+//! itself, and how a continuation repeats them.
 //!
-//! A future orders its events differently, so a step number or a time would put a crash anywhere. An input
-//! therefore waits until the nodes have handled the same kinds of event as in the run.
+//! A continuation orders its events differently, so repeating a crash at the same step number or time would
+//! put it at an arbitrary point of the protocol. Each input therefore waits until the nodes have handled the
+//! same kinds of event as in the original run.
 
 use language::Fairness;
 use stdx::sorted_map::SortedMap;
@@ -15,12 +17,14 @@ use crate::timeline::{BranchId, Timeline};
 use crate::world::World;
 use stdx::stable_hash::hash_of;
 
-/// Futures repeat no inputs of a run that has more than these. Its reduction has fewer.
+/// If a run has more faults and requests to repeat than this, its random continuations repeat none.
 const INPUTS_MAX: usize = 32;
-/// An input waits for at most so many steps of a future for each step of the run.
+/// A continuation postpones a repeated fault or request by at most this many steps for each event that the
+/// original run had since the previous one.
 const PATIENCE: u64 = 4;
 
-/// What two runs can have in common of a step: a kind of message on a link, a timer or an action.
+/// Identifies a step so that it can be matched in another run: by the kind and link of its message, or else
+/// by its action.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct EventKind {
     node: Option<NodeId>,
@@ -40,16 +44,16 @@ fn node_of(action: &ActionKind) -> Option<NodeId> {
     matches!(action.form().inputs.first(), Some(Input::node)).then(|| action.inputs().node)
 }
 
-/// Who decides on a step.
+/// What brings a step of a run about.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Origin {
-    /// A future may take the step by itself.
+    /// The scheduler: a random continuation may take such a step by itself.
     Schedule,
     /// A fault or a repair.
     Fault,
-    /// A request, a command, a switch of a rule, or an action that need not happen.
+    /// A client request, a command, switching a rule, or (for liveness) an action without fairness.
     User,
-    /// No event: a wait, a delay, a choice or the mark of a loop.
+    /// Bookkeeping rather than an event: a wait, a delay, the outcome of a choice, or a loop marker.
     Notation,
 }
 
@@ -78,14 +82,15 @@ impl Origin {
 struct RunStep {
     origin: Origin,
     event: EventKind,
-    /// The action, if futures repeat it.
+    /// The step's action if random continuations must repeat it, and `None` otherwise.
     input: Option<ActionKind>,
 }
 
-/// The steps of a run, with the inputs that futures repeat: its faults, and in a design its users' steps.
+/// The steps of a run, marked with those that random continuations repeat: faults and repairs, and for a
+/// design (a kind of Python model) also requests and commands.
 pub(super) struct Inputs {
     steps: Vec<RunStep>,
-    /// The step of the last input, or zero.
+    /// The step of the last fault or request that continuations repeat; 0 if they repeat none.
     pub last: u32,
 }
 
@@ -98,7 +103,7 @@ impl Inputs {
             let is_input = origin == Origin::Fault || origin == Origin::User && is_design;
             let event = EventKind::of(&world, &action.kind);
             steps.push(RunStep { origin, event, input: is_input.then(|| action.kind.clone()) });
-            // The timeline has applied the action before.
+            // This cannot fail, because the timeline has already applied the same action.
             let _ = world.apply(&action);
         }
         let inputs = || (1..).zip(&steps).filter(|(_, step)| step.input.is_some());
@@ -110,14 +115,15 @@ impl Inputs {
         self.steps[step as usize - 1].origin
     }
 
-    /// The input to blame if no earlier step matters: the first fault among the steps that the violation
-    /// needs, or else the last input.
+    /// The step of the input to blame if no earlier step matters: the first fault among the `needed` steps,
+    /// or else the last input.
     pub fn suspect(&self, needed: &[u32]) -> u32 {
         let is_suspect = |step: &u32| self.origin(*step) == Origin::Fault && needed.contains(step);
         (1..self.last).find(is_suspect).unwrap_or(self.last)
     }
 
-    /// Plays a fork of the run at random, until it has had the run's later inputs after the step `after`.
+    /// Continues the state `fork` at random while injecting the run's remaining faults and requests, except
+    /// those up to the step `after`. Returns the state after the last injection.
     pub fn repeat(&self, fork: World, after: u32, futures: &Futures, work: &mut u64) -> World {
         let rest = self.steps.get(fork.step() as usize..self.last as usize).unwrap_or_default();
         let omitted = u64::from(after).saturating_sub(fork.step()) as usize;
@@ -147,10 +153,11 @@ impl Inputs {
     }
 }
 
-/// A kind of message, with the loss or duplication that meets the next such message, if any.
+/// A kind of message, and the drop or duplication to apply to the next such message (`None` to deliver it).
 type Fate<'a> = (EventKind, Option<&'a ActionKind>);
 
-/// The losses and duplications after the first `omitted` steps, and the earlier arrivals of such messages.
+/// Lists, latest first, the drops and duplications after the first `omitted` steps. Earlier deliveries of the
+/// same kind of message are listed too, so that a continuation hits the corresponding message.
 fn fates(steps: &[RunStep], omitted: usize) -> Vec<Fate<'_>> {
     let mut fates: Vec<Fate<'_>> = Vec::new();
     for (index, step) in steps.iter().enumerate().rev() {
@@ -163,20 +170,21 @@ fn fates(steps: &[RunStep], omitted: usize) -> Vec<Fate<'_>> {
     fates
 }
 
-/// A future that still has inputs to come.
+/// A random continuation into which the run's faults and requests are still being injected.
 struct Future<'a> {
     world: World,
     futures: &'a Futures,
-    /// For each kind of event, how many more the run had before the next input than this future has had.
+    /// For each kind of event, how many the original run had before the next input, minus how many this
+    /// continuation has had.
     owed: SortedMap<EventKind, i32>,
-    /// What becomes of the next messages of some kinds, the next one last.
+    /// Whether to drop, duplicate or deliver upcoming messages of certain kinds, in reverse order.
     fates: Vec<Fate<'a>>,
     work: &'a mut u64,
 }
 
 impl Future<'_> {
-    /// Takes an input that came `gap` events after the previous one. The input is due when all nodes have
-    /// caught up with the run, or when its own node would get ahead.
+    /// Injects a fault or request that came `gap` events after the previous one in the run. It first plays
+    /// until all nodes have caught up with the run, or until the input's own node would get ahead of it.
     fn inject(&mut self, input: &ActionKind, gap: u64) {
         let node = node_of(input);
         let is_network = node.is_none() && is_fault_or_repair(input);
@@ -184,7 +192,7 @@ impl Future<'_> {
             let is_own = node.is_some() && next.node == node;
             future.owed.iter().all(|(event, count)| *count <= 0 || is_own && event.node != node)
         });
-        // In this future the input may be impossible.
+        // The input may be impossible in this continuation, and is then skipped.
         let _ = self.world.apply(&input.clone().at(self.world.now_ms()));
     }
 
@@ -204,7 +212,8 @@ impl Future<'_> {
         }
     }
 
-    /// Loses or copies a message that is about to arrive, if the run did so with its counterpart.
+    /// Turns the delivery `next` into a drop or a duplication, if the run did that to the corresponding
+    /// message.
     fn with_fate(&mut self, mut next: Action, event: EventKind) -> Action {
         if let Some(index) = self.fates.iter().rposition(|fate| fate.0 == event)
             && let Some(fault) = self.fates.remove(index).1

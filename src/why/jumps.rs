@@ -1,18 +1,19 @@
-//! The steps at which the share of failing futures rises, and their order of importance.
+//! Finds and ranks *jumps*: the steps at which the fraction of failing random continuations rises
+//! significantly.
 //!
-//! The chance of a failure is a product with a factor for each step. So a rise counts by its factor: the
+//! The chance of a failure is a product with a factor for each step, so a rise is ranked by its factor. The
 //! same bad luck adds few percentage points early in a run, and many at its end.
 
 use stdx::compact_sort;
 
 use super::report::Share;
 
-/// A jump is at least so many percentage points, and the square of its z-score at least so large: about one
-/// step in 4,000 passes by chance.
+/// A rise in the chance of failure is reported if it is at least `POINTS_MIN` percentage points and its
+/// squared z-score is at least `Z_SQUARED_MIN`. About one step in 4,000 passes the z-test by chance.
 const POINTS_MIN: u32 = 5;
 const Z_SQUARED_MIN: u128 = 12;
 
-/// The shares before and after a step.
+/// The counts of failing random continuations at two consecutive sampled steps.
 #[derive(Clone, Copy)]
 pub(super) struct Rise {
     pub before: Share,
@@ -39,14 +40,15 @@ impl Rise {
         self.points() >= POINTS_MIN && self.is_significant()
     }
 
-    /// True if more futures may show this rise of one step to be a jump.
+    /// True if this rise spans one step and is large enough, but needs more samples to be significant.
     pub fn is_undecided(self) -> bool {
         self.before.step + 1 == self.after.step
             && self.points() >= POINTS_MIN
             && !self.is_significant()
     }
 
-    /// The factor in per cent, with each count moved two standard errors towards the other.
+    /// A conservative estimate of the ratio of the failure rates after and before, in per cent. Each count is
+    /// first moved two standard errors towards the other.
     fn factor(self) -> u64 {
         let [before, after] = [self.before, self.after].map(|it| 100 * u64::from(it.failed));
         let error = |hundredths: u64| 2 * (100 * hundredths).isqrt();
@@ -55,17 +57,18 @@ impl Rise {
     }
 }
 
-/// The jumps of a curve, in the order of their steps. `fault` is the step of the suspected fault.
+/// The significant, lasting rises in the chance of failure, in step order. `fault` is the step of the
+/// suspected fault, at which a small rise counts too.
 pub(super) fn jumps(curve: &[Share], fault: u32) -> Vec<Rise> {
     let jump = |index: usize| {
         let (earlier, later) = curve.split_at(index);
         let mut rise = Rise { before: earlier[index - 1], after: later[0] };
-        // All earlier futures together show that nothing fails without the fault.
+        // If nothing fails before the suspected fault, pool all earlier samples for the significance test.
         let is_onset = rise.after.step == fault && earlier.iter().all(|it| it.failed == 0);
         if is_onset {
             rise.before.futures = earlier.iter().map(|it| it.futures).sum();
         }
-        // A rise that the run takes back later was a near miss.
+        // Ignore a rise if the chance of failure later falls back by three quarters of it or more.
         let lasts =
             |it: &Share| 4 * it.percent() > 3 * rise.before.percent() + rise.after.percent();
         (rise.before.step + 1 == rise.after.step
@@ -76,9 +79,9 @@ pub(super) fn jumps(curve: &[Share], fault: u32) -> Vec<Rise> {
     (1..curve.len()).filter_map(jump).collect()
 }
 
-/// Sorts jumps, the most important first. The violation itself at the step `symptom` explains nothing.
-/// `is_inflated` marks steps that random futures seldom take, such as requests. Their factors would always
-/// be the largest, so they are ranked by percentage points, on a scale from factor 1 to factor 2.
+/// Sorts jumps, the most important first. The step of the violation, `symptom`, explains nothing and comes
+/// last. `is_inflated` marks steps that random continuations seldom take, such as requests. Their factors
+/// would always be the largest, so they are ranked by percentage points, mapped to factors from 1 to 2.
 pub(super) fn rank(jumps: &mut Vec<Rise>, symptom: u32, is_inflated: &dyn Fn(u32) -> bool) {
     compact_sort::by_number(jumps, |rise| match rise.after.step {
         step if step == symptom => u64::MAX,

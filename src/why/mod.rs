@@ -1,8 +1,13 @@
-//! Explains a violation (docs/why.md): a shorter run that fails in the same way, its cause and causal past,
-//! the share of failing futures at each step, and the closest future that escapes.
+//! Explains a violation (docs/why.md). The analysis finds a shorter run that fails in the same way, the step
+//! to blame, the causal past, the chance of failure after each step, and the most similar run that avoids the
+//! violation.
 //!
-//! Work is counted and never timed, so a result depends on the run and the options alone: not on the machine,
-//! nor on the slices in which it was computed.
+//! A *future* is a seeded random continuation of the run, which *escapes* if it avoids the violation. The
+//! *curve* is the fraction of failing futures after each step. A *world* is the state of the whole
+//! simulation, and a *design* is a Python model that uses features such as `action_` functions.
+//!
+//! Computation is counted in *work units* and never timed. A result therefore depends only on the run and the
+//! options, not on the machine or on how the computation was divided into calls.
 
 pub(crate) mod cause;
 mod curve;
@@ -24,8 +29,7 @@ mod shown;
 mod successors;
 
 pub use cause::{Cause, Code};
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) use failure::violated_goal;
+pub use failure::violated_goal;
 pub use failure::violated_property;
 pub(crate) use needs::needed_budget;
 pub use report::{Escape, Events, Report, RunReport};
@@ -47,19 +51,19 @@ use stdx::{Phrase, Say, phrase};
 
 /// The latest step at which a violation can be explained.
 pub const STEPS_MAX: u64 = 100_000;
-/// The most futures of a step.
+/// The largest number of random continuations per step that a caller may request.
 pub const FUTURES_MAX: u32 = 100_000;
-/// A run of up to so many steps is short enough as it is.
+/// For a run of at most this many steps, no reduced version is shown.
 const SHORT_STEPS: u64 = 20;
-/// The work of a reduction.
+/// The work units after which the reduction (delta debugging) of the failing run stops.
 const REDUCTION_WORK_MAX: u64 = 80_000_000;
 
-/// The sample of an analysis.
+/// How many random continuations an analysis samples, and with which seed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Options {
-    /// The futures of each step; a costly run gets fewer.
+    /// The number of random continuations to run from each step. A run that is costly to simulate gets fewer.
     pub futures: u32,
-    /// Their seed.
+    /// The seed from which the random continuations are derived.
     pub seed: u32,
 }
 
@@ -69,22 +73,24 @@ impl Default for Options {
     }
 }
 
-/// An analysis under way.
+/// The incremental analysis of one violation. [`Analysis::advance`] computes, and [`Analysis::report`]
+/// returns the results so far.
 pub struct Analysis {
     options: Options,
     property: &'static str,
     futures: Futures,
-    /// The given run, until its reduction has ended.
+    /// The original failing run; `None` once the reduction has ended and the run has moved to `runs`.
     given: Option<Timeline>,
     reduction: Option<Reduction>,
     runs: Vec<Run>,
 }
 
 impl Analysis {
-    /// Begins to explain the violation of a property, or else the first one of the run.
+    /// Starts to explain the violation of `property`, or the run's first violation if `property` is `None`.
     ///
     /// # Errors
-    /// The scenario cannot be run, it has no such violation, or a limit is exceeded.
+    ///
+    /// Fails if the scenario cannot be run, if it has no such violation, or if a limit is exceeded.
     pub fn new(
         scenario: &Scenario,
         property: Option<&str>,
@@ -115,7 +121,7 @@ impl Analysis {
             || !script::scheduled(origin.clone(), &actions).is_empty();
         let futures =
             Futures { schedule: schedule(scenario, is_timed && !is_loop), failure, length };
-        // A loop is found by a search, and is no loop without all of its steps.
+        // A liveness counterexample that ends in a loop is not reduced: the loop needs all of its steps.
         let reduction =
             if is_loop { None } else { Reduction::new(futures.clone(), &origin, start, &actions) };
         Ok(Analysis {
@@ -133,13 +139,14 @@ impl Analysis {
             + self.runs.iter().map(Run::work).sum::<u64>()
     }
 
-    /// Does about so many units of work. True once all is done.
+    /// Continues the analysis for about `work` work units. Returns true once the analysis is complete.
     pub fn advance(&mut self, work: u64) -> bool {
         self.advance_until(work, &|_| false)
     }
 
-    /// Like [`Analysis::advance`], but samples no curve. True once the first `runs` runs have their causes.
-    pub(crate) fn explain(&mut self, runs: usize, work: u64) -> bool {
+    /// Like [`Analysis::advance`], but stops before sampling the chance of failure at each step. Returns true
+    /// once the cause is known for the first `runs` runs of the report.
+    pub fn explain(&mut self, runs: usize, work: u64) -> bool {
         let has_causes = |it: &Self| it.runs.iter().take(runs).all(|run| run.cause.is_some());
         self.advance_until(work, &|it| it.given.is_none() && has_causes(it))
     }
@@ -164,7 +171,7 @@ impl Analysis {
                 run.advance();
                 continue;
             }
-            // The run that is shown first gets most of the time.
+            // The run that is shown first gets four times as much computation as the second.
             let open = self.runs.iter_mut().zip([1, 4]).filter(|(run, _)| !run.is_done());
             let Some((run, _)) = open.min_by_key(|(run, weight)| run.work() * weight) else {
                 return true;
@@ -180,22 +187,25 @@ impl Analysis {
         let best = self.reduction.as_ref().map(Reduction::best);
         let shorter =
             best.filter(|best| length > SHORT_STEPS && 3 * best.actions.len() as u64 <= 2 * length);
-        // An empty run makes no progress because nothing was asked of it.
+        // A reduction to zero steps is discarded: such a run lacks progress only because nothing was
+        // requested.
         let reduced = shorter
             .filter(|best| !best.actions.is_empty())
             .and_then(|best| self.reduced(scenario, best));
         let notes = scenario.steps.iter().filter(|step| matches!(step, Step::Note(..))).count();
-        // Without a reduction, no step is known to be needless.
+        // The steps that the reduction kept are the roots of the causal past. Without a reduction, all steps
+        // are.
         let roots = best.map_or_else(|| (1..=length as u32).collect(), |best| best.ids.clone());
         self.runs.extend(reduced);
         self.runs.push(Run::new(given, self.futures.clone(), Some(&roots), self.options));
-        // The user has just watched a narrated run, and knows its steps.
+        // A short run with several notes is shown before its reduction, since the user has just watched it.
         if notes > 1 && length <= curve::DENSE_STEPS_MAX {
             self.runs.reverse();
         }
     }
 
-    /// The reduced run, as a scenario that expects its violation.
+    /// Turns the result of the reduction into a scenario that reproduces the violation, and starts its
+    /// analysis. Returns `None` if the scenario does not reproduce it.
     fn reduced(&self, given: &Scenario, best: &script::Replay) -> Option<Run> {
         let mut timeline = Timeline::open(setup(given)).ok()?;
         best.actions.iter().try_for_each(|action| timeline.act(action)).ok()?;
@@ -234,12 +244,12 @@ impl Analysis {
             }
             timeline = Timeline::open(scenario).ok()?;
         }
-        // A stall was judged by sampled futures, and the run that is handed out has to show it.
+        // The reduction judged liveness by random continuations, so check that the scenario itself fails.
         Failure::find(&timeline, Some(self.property)).ok()?;
         Some(Run::new(timeline, futures, None, self.options))
     }
 
-    /// The violation that is explained.
+    /// The overall verdict, which names the violated property.
     pub fn conclusion(&self) -> stdx::conclusion::Conclusion {
         let text = format!("The run violates {}.", self.property);
         stdx::conclusion::Conclusion::violated("counterexample", text)
@@ -263,13 +273,13 @@ impl Analysis {
         }
     }
 
-    /// The steps and messages of the run at this place of [`Report::runs`].
+    /// The steps and messages of the run at index `run` of [`Report::runs`].
     pub fn events(&self, run: usize) -> &Events {
         &self.runs[run].events
     }
 
-    /// The term, ballot or view of the acting node after each step of that run; empty for a long run.
-    #[cfg(any(test, target_arch = "wasm32"))]
+    /// For each step of the run at index `run`, the term, ballot or view of the acting node afterwards (0 if
+    /// no running node acts). Empty for a long run.
     pub(crate) fn epochs(&self, run: usize) -> Vec<u64> {
         let Run { timeline, events, futures, .. } = &self.runs[run];
         if futures.length > curve::DENSE_STEPS_MAX {
@@ -284,12 +294,13 @@ impl Analysis {
         events.steps.iter().map(epoch).collect()
     }
 
-    /// The scenario of that run.
+    /// The scenario of the run at index `run` of [`Report::runs`].
     pub fn scenario(&self, run: usize) -> &Scenario {
         self.runs[run].timeline.scenario()
     }
 
-    /// The closest future that leaves that run at a step, or before it, and avoids the violation.
+    /// Looks for the most similar run that avoids the violation and diverges at `step` or earlier from the
+    /// run at index `run`. Returns `None` if none is found.
     pub fn escape(&self, run: usize, step: u32) -> Option<Escape> {
         let Run { timeline, futures, cause, .. } = self.runs.get(run)?;
         let lost_at = cause.as_ref().and_then(|it| it.unavoidable_from);
@@ -297,14 +308,16 @@ impl Analysis {
     }
 }
 
-/// The schedule of futures. A design that relies on time gets its timers on time in any run.
+/// Chooses whether random continuations order their events by simulated time or at random. A Python model
+/// that reads the clock or has ordered timers always gets simulated time.
 fn schedule(scenario: &Scenario, is_timed: bool) -> Schedule {
     let needs_time =
         scenario.config.design().is_some_and(|it| it.reads_clock || it.has_ordered_timers);
     if is_timed || needs_time { Schedule::ByTime } else { Schedule::Random }
 }
 
-/// The start of a reduced run: nothing happens in it but its steps.
+/// The scenario from which a reduced run starts. It has no steps, no workload and a reliable network, so
+/// nothing happens in it but the steps that are replayed.
 fn setup(given: &Scenario) -> Scenario {
     let (steps, about) = Default::default();
     let mut setup = Scenario { steps, about, pace: Pace::ByHand, open_at: 0, ..given.clone() };

@@ -1,4 +1,5 @@
-//! The budget that a failing run needs: the events that its reduction keeps.
+//! Computes the budget that a failing run needs: how many crashes, drops and other limited events remain
+//! after the run is reduced.
 
 use super::script::is_chosen_loss;
 use super::{Analysis, Options, setup};
@@ -9,11 +10,12 @@ use crate::scenario::Scenario;
 use crate::timeline::Timeline;
 use crate::world::{Status, World};
 
-/// The work of the reduction. A sweep may ask for each of its seeds.
+/// The limit on the reduction, in work units. It is low because a sweep may reduce a run for every seed.
 const WORK_MAX: u64 = 10_000_000;
 
-/// The events of a reduced run, as a search would count them; `None` if the run cannot be reduced within the
-/// limit. Without `has_cuts`, a partition counts as the messages that it loses.
+/// Reduces a failing run and counts its events as a search counts them against its budget; `None` if the run
+/// cannot be reduced within the limit. If `has_cuts` is false, a partition counts as the messages that it
+/// loses.
 pub(crate) fn needed_budget(scenario: &Scenario, has_cuts: bool) -> Option<Budget> {
     let mut reduction = Analysis::new(scenario, None, Options::default()).ok()?.reduction?;
     while reduction.advance() {

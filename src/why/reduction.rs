@@ -1,5 +1,5 @@
-//! Reduces a failing run by delta debugging: groups and ever shorter stretches of steps are left out, as long
-//! as the rest fails in the same way.
+//! Reduces a failing run by delta debugging: groups of related steps and ever shorter ranges of steps are
+//! left out, as long as the rest fails in the same way.
 
 use std::ops::Range;
 
@@ -12,10 +12,10 @@ use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::world::World;
 use stdx::delta_debugging::Chunks;
 
-/// The entries between two worlds that are kept.
+/// The state is saved after every this many steps of the script, so a replay need not start at the beginning.
 const CHECKPOINT_ENTRIES: usize = 16;
 
-/// Steps that often matter all together or not at all.
+/// A set of related steps that the reduction tries to remove together, such as all deliveries to one node.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Group {
     Receiver(Endpoint),
@@ -39,29 +39,32 @@ fn groups(entry: &Entry) -> [Group; 2] {
     }
 }
 
-/// A change of the script.
+/// A change to the failing run that the reduction tries.
 #[derive(Clone)]
 enum Edit {
     Without(Group),
     Cut(Range<usize>, Matching),
-    /// These entries no longer wait for their time.
+    /// Takes the steps in this range at once, instead of waiting for their original times.
     Untimed(Range<usize>),
 }
 
-/// A reduction under way.
+/// The incremental delta debugging of a failing run.
 pub(super) struct Reduction {
     futures: Futures,
-    /// The sentence of the violation's reason, without its values.
+    /// The message template of the original violation, which a reduced run must match; `None` if any will do.
     template: Option<String>,
-    /// The start with all rules on, if the run then passes. A reduced run must pass there too.
+    /// The initial state with all protocol rules switched on, if the original run passes from there. A
+    /// reduced run must then pass from there too.
     control: Option<World>,
-    /// The most messages that a full network may lose. Deliveries that are left out could fill it.
+    /// The maximum number of messages that a reduced run may lose to a full network. Leaving out deliveries
+    /// could fill the network, and so cause a different failure.
     overflow_max: u64,
     entries: Vec<Entry>,
-    /// The replay of `entries`.
+    /// The replay of `entries`, which is the shortest failing run so far.
     best: Replay,
     checkpoints: Vec<World>,
-    /// The edits of this pass. Later stretches are taken first, so that the places of the others stay.
+    /// The edits left to try in this pass. Later ranges are tried first, so the indexes of the others stay
+    /// valid.
     edits: Vec<Edit>,
     chunks: Chunks,
     has_shrunk: bool,
@@ -69,8 +72,9 @@ pub(super) struct Reduction {
 }
 
 impl Reduction {
-    /// Begins with the actions that follow `origin`, replayed from `start`: the same world, or one with a
-    /// reliable network. `None` if they do not fail there.
+    /// Starts to reduce `actions`, which were recorded from the state `origin`. They are replayed from
+    /// `start`, which is the same state or its equivalent on a reliable network. `None` if that replay does
+    /// not fail.
     pub fn new(futures: Futures, origin: &World, start: World, actions: &[Action]) -> Option<Self> {
         let entries = match origin.config() == start.config() {
             true => script(origin, actions, 0),
@@ -92,13 +96,14 @@ impl Reduction {
         reduction.attempt(&Edit::Cut(0..0, Matching::Strict), usize::MAX).then_some(reduction)
     }
 
-    /// Accepts only runs that fail for the same reason, and not with all rules on.
+    /// Restricts the reduction to runs that fail for the same reason, and that pass with all protocol rules
+    /// on if the original run does.
     pub fn keeping_the_cause(mut self) -> Self {
         self.template = self.template_in(&self.best.world).map(str::to_owned);
         self.overflow_max = self.best.world.overflow();
         let mut control = self.checkpoints[0].clone();
-        for rule in (0..control.sheet().rules.len() as u8).map(RuleId) {
-            // It is refused for a rule that is on.
+        for rule in (0..control.descriptor().rules.len() as u8).map(RuleId) {
+            // The action is refused if the rule is already on, which is harmless.
             let _ = control.apply(&ActionKind::SetRule { rule, on: true }.at(0));
         }
         self.control = Some(control);
@@ -113,7 +118,8 @@ impl Reduction {
         &self.best
     }
 
-    /// Its steps, without waits and choices.
+    /// The steps of the shortest failing run so far, with waits and choices merged into the step that
+    /// follows.
     pub fn entries(&self) -> &[Entry] {
         &self.entries
     }
@@ -148,8 +154,8 @@ impl Reduction {
         true
     }
 
-    /// True for a step of a clock whose skew is bounded. Without some of those, or at other times, the clock
-    /// would leave its bound.
+    /// True if the step changes a clock whose skew the protocol assumes to be bounded. Removing or retiming
+    /// some of these steps could break that bound.
     fn is_pinned(&self, entry: &Entry) -> bool {
         let (ActionKind::SetClockRate { node, .. } | ActionKind::JumpClock { node, .. }) =
             entry.action.kind
@@ -159,7 +165,7 @@ impl Reduction {
         matches!(self.checkpoints[0].tolerance(FaultKind::ClockSkew, node), Ok(Tolerance::UpTo(_)))
     }
 
-    /// The first entry that an edit changes.
+    /// The index of the first entry that `edit` changes; `None` if it changes none.
     fn first_changed(&self, edit: &Edit) -> Option<usize> {
         match edit {
             Edit::Without(group) => self.entries.iter().position(|it| groups(it).contains(group)),
@@ -170,7 +176,8 @@ impl Reduction {
         }
     }
 
-    /// Keeps an edit if the run then has fewer than `bound` actions, and still fails.
+    /// Replays the run with `edit`. Keeps the edit and returns true if the run then has fewer than `bound`
+    /// actions and still fails.
     fn attempt(&mut self, edit: &Edit, bound: usize) -> bool {
         let Some(first) = self.first_changed(edit) else { return false };
         let checkpoint = first / CHECKPOINT_ENTRIES;
@@ -220,7 +227,8 @@ impl Reduction {
     }
 
     fn template_in<'w>(&self, world: &'w World) -> Option<&'w str> {
-        // The reason for source code is made from its state, and its form says nothing about the cause.
+        // For a user-defined protocol the message is built from its state, so the template identifies no
+        // cause.
         self.futures
             .failure
             .violation(world)?
@@ -244,7 +252,8 @@ impl Reduction {
             && self.futures.is_violated(world, &mut self.work)
     }
 
-    /// True if the first `shared` entries, followed by `rest`, fail in the control.
+    /// True if the first `shared` entries, followed by `rest`, still fail with all protocol rules switched
+    /// on.
     fn fails_with_all_rules(&mut self, shared: usize, rest: &[Entry]) -> bool {
         let Some(mut replay) = self.control.clone().map(Replay::new) else { return false };
         for entry in self.entries[..shared].iter().chain(rest) {
@@ -260,8 +269,8 @@ impl Reduction {
     }
 }
 
-/// The messages of the last step that the network has copied. A handler may also send a message twice, as
-/// the same step on a reliable network shows.
+/// The messages of the last step that the network duplicated at random. A handler may also send a message
+/// twice, so the result is compared with `reliable`, the same step on a reliable network.
 fn copied_by_chance(world: &World, reliable: &dyn Fn() -> World) -> Vec<MessageId> {
     let repeated = |world: &World| {
         let sent: Vec<_> = match world.step() {
@@ -282,7 +291,7 @@ fn copied_by_chance(world: &World, reliable: &dyn Fn() -> World) -> Vec<MessageI
     copies.into_iter().map(|(id, _)| id).collect()
 }
 
-/// The script of a run for a reliable network: each copy that chance made becomes a step.
+/// Converts a run to a script for a reliable network: each random duplication becomes an explicit step.
 fn script_with_copies(origin: &World, start: &World, actions: &[Action]) -> Vec<Entry> {
     let (mut replay, mut entries) = (Replay::new(origin.clone()), Vec::new());
     let mut copied = copied_by_chance(origin, &|| start.clone());
@@ -298,7 +307,8 @@ fn script_with_copies(origin: &World, start: &World, actions: &[Action]) -> Vec<
             world
         });
     }
-    // Such a copy joins its link behind the other messages of its step. The first replay counts anew.
+    // An explicit duplicate is queued behind the other messages of its step, which changes the order on its
+    // link. So lift the limits here; the first replay recomputes them.
     entries.iter_mut().for_each(|entry| entry.breaches = usize::MAX);
     entries
 }

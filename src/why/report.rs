@@ -1,6 +1,7 @@
 //! The results of an analysis as plain data, for JSON, the command line, the picture and the page.
 //!
-//! Steps count from one; step 0 is the start of the run. A value at a step describes the state after it.
+//! Steps count from one; step 0 is the start of the run. A value at a step describes the state after it. A
+//! *future* is a random continuation of the run from one of its steps.
 
 use serde::Serialize;
 use stdx::Phrase;
@@ -9,73 +10,76 @@ use super::{Cause, Remedy};
 
 /// What is known about a violation so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyReport"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "WhyReport"))]
 #[serde(rename_all = "camelCase")]
 pub struct Report {
     /// The id of the invariant or consistency model, or `liveness`.
     pub property: String,
-    /// The seed of the futures.
+    /// The seed from which the random continuations are derived.
     pub seed: u32,
-    /// The present work: `reducing`, `sampling`, `searching` or `done`.
+    /// The current phase of the analysis: `reducing`, `sampling`, `searching` or `done`.
     pub phase: String,
-    /// The length of the shortest failing run so far.
+    /// The number of steps of the shortest failing run found so far.
     pub shortest: u32,
-    /// The given run and, if that is long, its reduction. The first is the one to show first. Empty during
-    /// the reduction.
+    /// The original run and, if that is long, its reduced version, in the order in which to show them. Empty
+    /// during the reduction.
     pub runs: Vec<RunReport>,
 }
 
 /// The analysis of one run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyRun"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "WhyRun"))]
 #[serde(rename_all = "camelCase")]
 pub struct RunReport {
-    /// False for the run that was given.
+    /// True for the reduced run, and false for the original.
     pub is_reduced: bool,
-    /// The step of the violation.
+    /// The step at which the property is violated, which is the length of the analysed run.
     pub length: u32,
-    /// Why the property is false there.
-    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    /// Why the property is false at the step of the violation.
+    #[cfg_attr(feature = "typescript", ts(as = "stdx::Untranslated"))]
     pub reason: Phrase,
-    /// The result in a sentence or two.
-    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    /// The headline of the explanation, in a sentence or two.
+    #[cfg_attr(feature = "typescript", ts(as = "stdx::Untranslated"))]
     pub summary: Phrase,
-    /// The size of the sample: "400 random futures a step".
-    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    /// The sample size in words, such as "400 random futures a step".
+    #[cfg_attr(feature = "typescript", ts(as = "stdx::Untranslated"))]
     pub sample: Phrase,
-    /// What may happen in a future, and how long it is.
-    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    /// A description of what may happen in a random continuation, and of how long one is.
+    #[cfg_attr(feature = "typescript", ts(as = "stdx::Untranslated"))]
     pub fault_model: Phrase,
-    /// The steps that were sampled, in order: all of a short run, some of a long one.
+    /// How many random continuations fail from each sampled step, in step order. All steps of a short run are
+    /// sampled, and some of a long one.
     pub curve: Vec<Share>,
-    /// The largest significant rises of the curve, in the order of their steps.
+    /// The steps at which the chance of failure rises most, in step order.
     pub jumps: Vec<Jump>,
-    /// The step whose code to read first: that of the headline, if it names one.
+    /// The step whose code the user should read first. It is the step in the headline, if that names one.
     pub suspect: u32,
-    /// The step from which every sampled future fails, if that is before the violation.
+    /// The step from which all sampled continuations fail; `None` unless that is before the violation.
     pub no_escape_from: Option<u32>,
-    /// True if random futures almost never fail for most of the run.
+    /// True if random continuations almost never fail from most steps of the run.
     pub is_rare: bool,
-    /// For such a run, if it is short, the distances that are known so far, in the order of their steps.
+    /// The smallest number of further steps to the violation, for each step measured so far, in step order.
+    /// Empty unless the run is short and `is_rare` is true.
     pub distances: Vec<Distance>,
-    /// What may happen in the search for those.
-    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    /// A description of the events that the search for `distances` may take.
+    #[cfg_attr(feature = "typescript", ts(as = "stdx::Untranslated"))]
     pub search_model: Phrase,
-    /// The rules that were off, each at the step where it would have decided.
+    /// The protocol rules that were switched off, each with the step at which it would have applied.
     pub missing_rules: Vec<MissingRule>,
-    /// The step of the largest jump, by the factor of its rise.
+    /// The step at which the chance of failure rises by the largest factor; `None` without a significant
+    /// rise.
     pub turning_step: Option<u32>,
-    /// The rule with which a replay of the run avoids the violation.
-    #[cfg_attr(test, ts(skip))]
+    /// The switched-off rule that avoids the violation when the run is replayed with it, if there is one.
+    #[cfg_attr(feature = "typescript", ts(skip))]
     pub remedy: Option<Remedy>,
-    /// The cause of the violation; `None` until it is known, which is before any curve.
-    #[cfg_attr(test, ts(skip))]
+    /// The cause of the violation; `None` until it is known. It is computed before `curve` is sampled.
+    #[cfg_attr(feature = "typescript", ts(skip))]
     pub cause: Option<Cause>,
 }
 
 #[cfg(target_arch = "wasm32")]
 impl RunReport {
-    /// The same report without the curve and all that follows from it.
+    /// A copy of the report without the sampled chances of failure and the results derived from them.
     pub(crate) fn without_sample(&self) -> Self {
         let (curve, jumps, distances, no_escape_from, turning_step) = Default::default();
         RunReport {
@@ -90,20 +94,20 @@ impl RunReport {
     }
 }
 
-/// The futures of one step.
+/// How many random continuations from one step end in the violation.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyShare"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "WhyShare"))]
 pub struct Share {
-    /// The step.
+    /// The step after which the continuations start.
     pub step: u32,
-    /// The number of futures that were run.
+    /// The number of random continuations that were run.
     pub futures: u32,
-    /// The number of those that end in the violation.
+    /// The number of continuations that ended in the violation.
     pub failed: u32,
 }
 
 impl Share {
-    /// The share in per cent. It is 0 only if no future failed, and 100 only if all did.
+    /// The failure rate in per cent. It is 0 only if no continuation failed, and 100 only if all did.
     pub fn percent(self) -> u32 {
         match self.failed {
             0 => 0,
@@ -113,27 +117,27 @@ impl Share {
     }
 }
 
-/// A rise of the curve at one step.
+/// A step at which the chance of failure rises significantly.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyJump"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "WhyJump"))]
 pub struct Jump {
-    /// The step.
+    /// The step that raises the chance of failure.
     pub step: u32,
-    /// The share before it, in per cent.
+    /// The percentage of random continuations that fail from just before the step.
     pub before: u32,
-    /// The share after it.
+    /// The percentage of random continuations that fail from just after the step.
     pub after: u32,
-    /// What happens in it.
-    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    /// A description of what happens in the step.
+    #[cfg_attr(feature = "typescript", ts(as = "stdx::Untranslated"))]
     pub text: Phrase,
 }
 
-/// The fewest further steps from one step to the violation.
+/// The smallest number of further steps that lead from one step of the run to the violation.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyDistance"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "WhyDistance"))]
 #[serde(rename_all = "camelCase")]
 pub struct Distance {
-    /// The step.
+    /// The step from which the distance is measured.
     pub step: u32,
     /// The length of the shortest failing continuation that was found.
     pub steps: u32,
@@ -141,23 +145,24 @@ pub struct Distance {
     pub is_exact: bool,
 }
 
-/// A rule that was off.
+/// A protocol rule that was switched off in the failing run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyMissingRule"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "WhyMissingRule"))]
 pub struct MissingRule {
-    /// The step at which it would have decided; in a stall, that may be after [`RunReport::length`].
+    /// The step at which the rule would have applied. For a liveness violation, that may be after
+    /// [`RunReport::length`].
     pub step: u32,
-    /// Its id.
+    /// The rule's id.
     pub rule: String,
-    /// Its statement.
-    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    /// The sentence that states the rule.
+    #[cfg_attr(feature = "typescript", ts(as = "stdx::Untranslated"))]
     pub text: Phrase,
 }
 
 /// The events of a run up to its violation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Events {
-    /// The names of the nodes, and then those of the clients.
+    /// The name of each lane (row) of the space-time diagram: first the nodes, then the clients.
     pub lanes: Vec<String>,
     /// The number of lanes that are nodes.
     pub nodes: usize,
@@ -165,65 +170,67 @@ pub struct Events {
     pub steps: Vec<Event>,
     /// The messages, in the order in which they were sent.
     pub messages: Vec<Message>,
-    /// The role that a design declares for the node of each lane; empty without roles.
+    /// The role that a Python model declares for each node, in lane order; empty if it declares none.
     pub roles: Vec<String>,
 }
 
-/// One step.
+/// One step of a run, as the space-time diagram shows it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Event {
-    /// Its lane; `None` for the network and for waits.
+    /// The index in [`Events::lanes`] of the node or client that acts; `None` for network events and waits.
     pub lane: Option<usize>,
     /// What happens, as a clause: "n2 receives prepare 13".
     pub text: Phrase,
-    /// Its effect in a few words, for the lane: "promised 13". It may be empty.
+    /// The step's effect in a few words, to label it in the diagram, such as "crashed". It may be empty.
     pub label: Phrase,
     /// True for a crash, a partition, a lost disk and the like, and for their repairs.
     pub is_fault: bool,
-    /// True if its node is crashed or paused afterwards.
+    /// True if the acting node is crashed or paused after the step.
     pub is_stopped: bool,
-    /// True if it is in the causal past of the violation.
+    /// True if the step is in the causal past of the violation.
     pub is_cause: bool,
-    /// True if the step only sets an outcome. The step that makes the choice names the outcome.
+    /// True if the step only fixes the outcome of a choice in a later step, whose text then names the
+    /// outcome.
     pub is_choice: bool,
-    /// The changed parts of a design's nested values: `s[3]["version"] 1 → 2`. If the step changes several
-    /// nodes, all changes of each.
+    /// The changes inside the nested values of a Python model, such as `s[3]["version"] 1 → 2`. If the step
+    /// changes several nodes, this has all changes of each.
     pub changes: Vec<String>,
-    /// The other lanes that an action on `everyone` has changed, each with its label.
+    /// The lane index and label of each other node that the step changes, as an action with the parameter
+    /// `everyone` can.
     #[serde(skip)]
     pub(super) others: Vec<(usize, Phrase)>,
 }
 
-/// A message. It is in the causal past if the step of its arrival is.
+/// A message of the run. It is in the causal past of the violation if the step that delivers it is.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Message {
-    /// The lane of its sender.
+    /// The index of the sender in [`Events::lanes`].
     pub from: usize,
-    /// The lane of its receiver.
+    /// The index of the receiver in [`Events::lanes`].
     pub to: usize,
-    /// The step that sent it, or its original if it is a copy.
+    /// The step that sent the message. For a duplicate, the step that sent the original.
     pub sent: u32,
-    /// The step at which it arrived or was lost; `None` if it is still in flight.
+    /// The step at which the message arrived or was lost; `None` if it is still in flight.
     pub ended: Option<u32>,
-    /// True if it was lost.
+    /// True if the message was dropped.
     pub is_lost: bool,
-    /// Its label.
+    /// The label of the message's arrow in the diagram.
     pub text: Phrase,
-    /// The term or ballot whose colour it has; 0 for none.
+    /// The message's term or ballot, which determines its colour; 0 if it has none.
     pub period: u64,
 }
 
 /// A run that is close to the failing one and avoids the violation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyEscape"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "WhyEscape"))]
 pub struct Escape {
-    /// The number of steps that it shares with the failing run.
+    /// The number of initial steps that this run shares with the failing run.
     pub from: u32,
-    /// What is different, in a sentence or two.
-    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    /// How this run differs from the failing run, in a sentence or two.
+    #[cfg_attr(feature = "typescript", ts(as = "stdx::Untranslated"))]
     pub summary: Phrase,
-    /// The whole run as a scenario.
+    /// The whole run as the text of a scenario.
     pub text: String,
 }

@@ -1,5 +1,5 @@
-//! The rules that were off in a failing run. A rule is blamed only if a replay of the run with that rule on
-//! avoids the violation.
+//! Examines the protocol rules that were switched off in a failing run. A rule is blamed only if a replay of
+//! the run with that rule on avoids the violation.
 
 use serde::Serialize;
 use stdx::{Phrase, compact_sort, phrase};
@@ -14,16 +14,17 @@ use crate::model::ids::{RuleId, RuleSet};
 use crate::timeline::{BranchId, Prevention, Timeline};
 use crate::world::World;
 
-/// The most rules that a report names.
+/// The maximum number of switched-off rules that a report names.
 const RULES_MAX: usize = 3;
-/// A rule is tried from so many of its latest steps, and then from its first.
+/// Replays switch a rule on at up to this many of the last steps where it would have applied, and then at the
+/// first such step.
 const LATEST_STEPS: usize = 6;
-/// No further replay of a rule starts after so much work.
+/// No further replay starts for a rule once its replays have used this many work units.
 const RULE_WORK_MAX: u64 = 10_000_000;
 
 /// A rule with which a replay of the run avoids the violation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Remedy {
     /// The rule's id.
     pub rule: String,
@@ -31,13 +32,14 @@ pub struct Remedy {
     pub text: Phrase,
     /// The number of steps after which the replay switches the rule on.
     pub from: u32,
-    /// The step that the rule would have decided, if the run has such a step.
+    /// The step at which the rule would have applied; `None` if the run has no such step.
     pub step: Option<u32>,
     /// The result of the replay, in a sentence or two.
     pub outcome: Phrase,
 }
 
-/// The remedy that can be applied latest, and the rules to report. The timeline is at the violation.
+/// Returns the best rule with which a replay avoids the violation, if any, and the switched-off rules to
+/// report. The timeline's cursor must be at the violation.
 pub(super) fn examine(
     timeline: &Timeline,
     futures: &Futures,
@@ -47,7 +49,8 @@ pub(super) fn examine(
     let mut replays = Replays::new(timeline, futures, suspects);
     let proven = replays.as_mut().map_or_else(Vec::new, |it| it.preventions(suspects));
     let remedy = replays.zip(proven.first()).map(|(it, first)| it.remedy(*first));
-    // A rule that no handler consults shows at a fault, or else only in the violation.
+    // A rule that applies at no particular step is reported at the last fault in the causal past, or else at
+    // the violation.
     let fault = events.steps.iter().rposition(|it| it.is_cause && it.is_fault);
     let fallback = fault.map_or(u64::MAX, |index| index as u64 + 1);
     let mut found: Vec<_> =
@@ -56,7 +59,7 @@ pub(super) fn examine(
         found = consulted(timeline, &futures.failure, events, suspects);
     }
     let named = |(rule, step): (RuleId, u64)| {
-        let rule = &timeline.world().sheet().rules[usize::from(rule.0)];
+        let rule = &timeline.world().descriptor().rules[usize::from(rule.0)];
         MissingRule {
             step: step.min(timeline.cursor().index) as u32,
             rule: rule.id.to_owned(),
@@ -78,7 +81,7 @@ fn suspects(timeline: &Timeline, failure: &Failure) -> RuleSet {
     }
     let (world, missed) = (timeline.world(), timeline.missed(timeline.cursor()));
     let mut off = missed.iter().fold(world.rules_off_anywhere(), |all, it| RuleSet(all.0 | it.1.0));
-    for rule in (0..world.sheet().rules.len() as u8).map(RuleId) {
+    for rule in (0..world.descriptor().rules.len() as u8).map(RuleId) {
         if !failure.is_liveness() && !world.is_safety_rule(rule) {
             off.remove(rule);
         }
@@ -86,7 +89,7 @@ fn suspects(timeline: &Timeline, failure: &Failure) -> RuleSet {
     off
 }
 
-/// Replays of a run, each a branch of a copy of its timeline.
+/// Replays the failing run with single rules switched on. Each replay is a branch in a copy of the timeline.
 struct Replays<'a> {
     original: &'a Timeline,
     copy: Timeline,
@@ -94,7 +97,8 @@ struct Replays<'a> {
 }
 
 impl<'a> Replays<'a> {
-    /// `None` if no replay could be evidence: random futures leave a livelock with or without a rule.
+    /// Returns `None` if replays could prove nothing: no rule is suspected, or the violation is a livelock
+    /// that random continuations leave even without a rule.
     fn new(original: &'a Timeline, futures: &'a Futures, suspects: RuleSet) -> Option<Self> {
         if suspects.0 == 0 || !futures.is_violated(original.world(), &mut 0) {
             return None;
@@ -102,9 +106,10 @@ impl<'a> Replays<'a> {
         Some(Replays { original, futures, copy: Timeline::open(original.scenario().clone()).ok()? })
     }
 
-    /// A successful replay for each rule that has one, the best remedy first.
+    /// For each suspected rule, a replay with that rule that avoids the violation, if there is one. The best
+    /// comes first.
     fn preventions(&mut self, suspects: RuleSet) -> Vec<(Prevention, BranchId)> {
-        // The card of a violation offers these, and Why should name the same step.
+        // The page's notice of a violation offers these replays, so try them first to name the same step.
         let known = match self.futures.failure {
             Failure::Invariant(invariant, _) => self.original.preventions(invariant, suspects),
             _ => Vec::new(),
@@ -116,20 +121,20 @@ impl<'a> Replays<'a> {
             found.extend(candidates.find_map(|it| Some((it, self.attempt(it, &mut work)?))));
         }
         compact_sort::by_number(&mut found, |(it, _)| !it.from);
-        // The timeline's ranking wins over lateness, because a late rule may only delay the violation.
+        // The timeline's first choice beats a rule that applies later, which may only delay the violation.
         if let Some(place) = found.iter().position(|(it, _)| Some(it) == known.first()) {
             found[..=place].rotate_right(1);
         }
         found
     }
 
-    /// The moments at which to switch a rule on, the most informative first.
+    /// The steps at which to try switching `rule` on, the most informative first.
     fn candidates(&mut self, rule: RuleId) -> Vec<Prevention> {
         let run = self.original;
         let missed = run.missed(run.cursor()).into_iter().filter(|it| it.1.contains(rule));
         let mut steps: Vec<u64> = missed.map(|(step, _)| step).collect();
         if steps.is_empty() {
-            // A rule about the disk decides what a crash leaves.
+            // No handler consulted the rule. It may govern what survives a crash, so try it at the crashes.
             let is_crash = |step: &u64| matches!(kind_at(run, *step), ActionKind::Crash(_));
             steps.extend((1..=run.cursor().index).filter(is_crash));
         }
@@ -142,8 +147,8 @@ impl<'a> Replays<'a> {
         at_steps.chain([Prevention { rule, from: 0, at: None }]).collect()
     }
 
-    /// The last of a rule's steps from which the rule still prevents a stall. If the rule would end the stall
-    /// at any time, the first missed chance.
+    /// The last of `steps` at which switching `rule` on still prevents the liveness violation. If the rule
+    /// would restore progress at any time, the first of `steps` after progress stopped, or else the last one.
     fn decisive_in_stall(&mut self, rule: RuleId, steps: &[u64]) -> Option<u64> {
         let (run, mut work) = (self.original, 0);
         let mut end = run.world().clone();
@@ -158,7 +163,7 @@ impl<'a> Replays<'a> {
         Some(steps[steps.get(1..)?.partition_point(prevents)])
     }
 
-    /// The branch of a replay, if the replay avoids the violation.
+    /// Replays the run with a rule switched on. Returns the replay's branch if it avoids the violation.
     fn attempt(&mut self, prevention: Prevention, work: &mut u64) -> Option<BranchId> {
         if *work > RULE_WORK_MAX {
             return None;
@@ -186,7 +191,7 @@ impl<'a> Replays<'a> {
 
     fn remedy(&self, (prevention, branch): (Prevention, BranchId)) -> Remedy {
         let (world, failure) = (self.original.world(), &self.futures.failure);
-        let rule = &world.sheet().rules[usize::from(prevention.rule.0)];
+        let rule = &world.descriptor().rules[usize::from(prevention.rule.0)];
         let length = self.futures.length;
         let step = step_of(&prevention).or((length == 1).then_some(1)).filter(|it| *it <= length);
         let instead = step
@@ -208,7 +213,8 @@ impl<'a> Replays<'a> {
         }
     }
 
-    /// A step's sentence in a replay, if it differs. Switching the rule on has made the step one later.
+    /// The description of `step` in the replay `branch`, if the same action has a different effect there. In
+    /// the replay the step comes one later, because switching the rule on is a step too.
     fn changed_step(&self, branch: BranchId, step: u64) -> Option<Phrase> {
         if self.copy.action(branch, step)?.kind != self.original.action(BranchId(0), step - 1)?.kind
         {
@@ -232,8 +238,8 @@ fn stall_start(timeline: &Timeline, failure: &Failure) -> u64 {
     start
 }
 
-/// The rules that would have decided a step of the causal past, each at the last such step; in a stall, at
-/// the first step within the stall, or else the last one before.
+/// The switched-off rules that would have applied at a step of the causal past, each with the last such step.
+/// For liveness, each has its first step after progress stopped, or else its last step before that.
 fn consulted(
     timeline: &Timeline,
     failure: &Failure,

@@ -17,15 +17,16 @@ use crate::world::bounds::ACTION_WORK_MAX;
 use stdx::meter::Meter;
 use stdx::{Phrase, compact_sort, phrase};
 
-/// The work of a curve, for each future that a step should get. A long run gets less: its futures are long,
-/// and its reduction says more.
+/// The work limit for sampling a run is this many units times the requested continuations per step. A long
+/// run gets less, because its continuations are long and its reduced version is more informative.
 const FUTURE_WORK: u64 = 400_000;
 const LONG_RUN_FUTURE_WORK: u64 = 250_000;
-/// The most jumps that are named.
+/// The maximum number of rises in the chance of failure that a report names.
 const JUMPS_MAX: usize = 4;
-/// Failures are rare if at most so many per cent of the futures fail, for two thirds of the run.
+/// A violation counts as rare if at most this percentage of random continuations fail, over more than two
+/// thirds of the run.
 const RARE_PERCENT: u32 = 1;
-/// Fewer futures than these cannot show that.
+/// A step needs at least this many sampled continuations to count as evidence that the violation is rare.
 const RARE_FUTURES_MIN: u32 = 16;
 
 pub(super) struct Run {
@@ -35,7 +36,7 @@ pub(super) struct Run {
     pub curve: Curve,
     pub distances: Option<Distances>,
     pub remedy: Option<Remedy>,
-    /// `None` while the turning point is searched.
+    /// The cause of the violation; `None` while the search for the step that made it unavoidable goes on.
     pub cause: Option<Cause>,
     turning_point: Option<TurningPoint>,
     /// The steps without which the run would not fail.
@@ -47,7 +48,8 @@ pub(super) struct Run {
 }
 
 impl Run {
-    /// `roots` are the steps that the reduction has kept; `None` for the reduced run itself.
+    /// Starts the analysis of a run. For the original run, `roots` lists the steps that the reduction kept.
+    /// For the reduced run, it is `None`.
     pub fn new(
         mut timeline: Timeline,
         futures: Futures,
@@ -56,7 +58,7 @@ impl Run {
     ) -> Self {
         let length = futures.length;
         let mut causes = roots.map_or_else(|| Vec::from_iter(1..=length as u32), <[u32]>::to_vec);
-        // A stall is no event, and shows only in the time after a reduced run's last step.
+        // A liveness violation has no step of its own, and shows only in the time after the last step.
         let mut last = timeline.length(BranchId(0));
         if !futures.failure.is_liveness() {
             causes.push(length as u32);
@@ -100,7 +102,7 @@ impl Run {
         self.curve.is_done && self.distances.as_ref().is_none_or(|it| it.is_done)
     }
 
-    /// Does a little of the work.
+    /// Does one piece of the analysis. The cause comes first, then the sampling and the distances.
     pub fn advance(&mut self) {
         if let Some(mut point) = self.turning_point.take() {
             let goes_on = point.advance(&self.timeline, &self.futures);
@@ -140,12 +142,13 @@ impl Run {
         3 * u64::from(low.sum::<u32>()) > 2 * self.futures.length
     }
 
-    /// The main jumps. The first is the turning step.
+    /// The largest rises in the chance of failure, the most important first.
     fn jumps(&self, curve: &[Share]) -> Vec<Jump> {
         let Futures { failure, length, .. } = &self.futures;
         let mut rises = jumps::jumps(curve, self.curve.suspect);
         let symptom = if failure.is_liveness() { 0 } else { *length as u32 };
-        // Futures seldom fire timers. That inflates the factor of a timer which only starts a race.
+        // Random continuations seldom fire timers, which exaggerates the rise at a timer that only starts a
+        // race.
         let steps = Vec::from_iter(rises.iter().map(|rise| rise.after.step));
         let starts_race = |step: u32| {
             matches!(kind_at(&self.timeline, step.into()), ActionKind::Fire { .. })
@@ -163,7 +166,7 @@ impl Run {
         rises.into_iter().take(JUMPS_MAX).map(jump).collect()
     }
 
-    /// The answer: the missing rule or else the cause, with its step; and the violation.
+    /// The headline of the explanation: the missing rule or the step to blame, followed by the violation.
     fn summary(&self) -> Phrase {
         let Futures { failure, length, .. } = &self.futures;
         let property = failure.id(self.timeline.world());
@@ -180,7 +183,8 @@ impl Run {
                     "Without the rule “{0}”, at step {1}, {2}. {3}",
                     rule,
                     step,
-                    // The events of a long run have no whole sentences.
+                    // The sentence is rebuilt here, because `events` has full sentences only for the last
+                    // steps.
                     sentence_of(&self.timeline, BranchId(0), step.into()).unwrap_or_default(),
                     violation(Some(step))
                 ),
@@ -202,7 +206,8 @@ impl Run {
         !is_repair && self.curve.inputs.origin(step as u32) == Origin::Fault
     }
 
-    /// Marks the steps of a cause for the picture, and adds the other invariants that the last step violates.
+    /// Stores the cause and marks its steps for the diagram. Adds a note if the last step violates other
+    /// invariants too.
     fn set_cause(&mut self, mut cause: Cause) {
         for step in cause.race.into_iter().flatten().chain(cause.step).chain(cause.occasion) {
             let kind = kind_at(&self.timeline, step.into());
@@ -214,7 +219,7 @@ impl Run {
         }
         let (world, Futures { failure, length, .. }) = (self.timeline.world(), &self.futures);
         let others: Vec<Phrase> = (world.violations().iter().filter(|it| it.step == *length))
-            .map(|it| world.sheet().invariants[usize::from(it.invariant)].id)
+            .map(|it| world.descriptor().invariants[usize::from(it.invariant)].id)
             .filter(|id| *id != failure.id(world) && !failure.is_liveness())
             .map(|id| phrase!("“{0}”", id))
             .collect();
@@ -279,7 +284,7 @@ impl Run {
     }
 }
 
-/// The sentence of a step, without its full stop.
+/// The sentence that describes a step, without its full stop; `None` if the branch has no such step.
 pub(super) fn sentence_of(timeline: &Timeline, branch: BranchId, step: u64) -> Option<Phrase> {
     let action = &timeline.action(branch, step.checked_sub(1)?)?.kind;
     let before = &timeline.world_at(branch, step - 1);

@@ -9,22 +9,23 @@ use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::timeline::{BranchId, Timeline};
 use crate::world::{Envelope, Schedule, World};
 
-/// A step of a script. Waits and choices are part of the step that they precede.
+/// One step of a replayable script. Waits and choices are merged into the step that they precede.
 #[derive(Clone)]
 pub(super) struct Entry {
-    /// Its step in the run that it came from.
+    /// The number of this step in the run from which the script was made.
     pub id: u32,
     pub action: Action,
     pub message: Option<MessageName>,
     outcomes: Vec<(NodeId, u16)>,
-    /// See [`breaches`]. A replay skips the entry where it would have more.
+    /// How many of the protocol's assumptions the step broke when it was recorded; see [`breaches`]. A replay
+    /// skips the step if it would break more.
     pub breaches: usize,
 }
 
-/// A message, as another run can find it.
+/// Identifies a message independently of its id, so that a modified run can find the corresponding message.
 #[derive(Clone, Copy)]
 pub(super) struct MessageName {
-    /// The id of the entry that sent it.
+    /// The id of the script entry that sent the message.
     sender: u32,
     pub from: Endpoint,
     pub to: Endpoint,
@@ -32,22 +33,23 @@ pub(super) struct MessageName {
     pub hash: u64,
 }
 
-/// What may stand in for a message whose sender was left out.
+/// Which message a replay may use instead, if the step that sent the original message was left out.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Matching {
-    /// One with the same content.
+    /// Only a message with the same content on the same link.
     Strict,
-    /// The newest of its kind on its link.
+    /// Also the newest message of the same kind on the same link, if none has the same content.
     Loose,
 }
 
-/// A script as it is played.
+/// A replay in progress: the current state, and the actions that led to it.
 #[derive(Clone)]
 pub(super) struct Replay {
     pub world: World,
-    /// The id of the entry behind each of the world's latest steps. Earlier steps are their own ids.
+    /// For each replayed action, the id of the script entry that it came from. Steps before the replay began
+    /// use their step numbers as ids.
     pub ids: Vec<u32>,
-    /// The actions so far.
+    /// The actions that the replay has applied so far.
     pub actions: Vec<Action>,
 }
 
@@ -68,7 +70,7 @@ impl Replay {
         Some(())
     }
 
-    /// The entry of an action that is about to happen.
+    /// Makes the script entry for an action that is about to be applied to the current state.
     pub fn entry(&self, id: u32, action: &Action) -> Entry {
         let name = |message| {
             let (envelope, kind) =
@@ -81,7 +83,8 @@ impl Replay {
         Entry { id, action: action.clone(), message, outcomes: Vec::new(), breaches }
     }
 
-    /// Takes an action of this very run, and returns its entry if it gets one.
+    /// Applies an action exactly as it was recorded, and returns its script entry. `None` if the action is
+    /// refused or gets no entry of its own, like a choice or most waits.
     pub fn record(&mut self, id: u32, action: &Action) -> Option<Entry> {
         let mut entry = self.entry(id, action);
         self.apply(id, action.clone())?;
@@ -90,19 +93,21 @@ impl Replay {
             ActionKind::ChooseAtStart { .. } => {}
             _ => entry.outcomes = outcomes(&self.world),
         }
-        // An invariant that reads the clock may become false by a wait alone.
+        // A wait gets an entry only if the model reads the clock, where time alone can violate an invariant.
         (action.kind != ActionKind::Wait || self.world.config().declares(|it| it.reads_clock))
             .then_some(entry)
     }
 
-    /// Takes an entry of another run if that is possible, and returns it as an entry of this run.
+    /// Applies an entry that was recorded in another run, and returns it adapted to this run. `None` if the
+    /// step is not possible here.
     pub fn take(&mut self, entry: &Entry, matching: Matching) -> Option<Entry> {
         let mut action = entry.action.clone();
         if let Some(name) = &entry.message {
             action.kind.set_message(self.find(name, matching)?);
         }
         self.world.within_bounds().and_then(|()| self.world.check(&action.kind)).ok()?;
-        // As a line of the reduced scenario, a `fail` would bring back the crashes that were left out.
+        // Skip a site's `fail` or `recover` that implies further actions: in the reduced scenario, that line
+        // would bring back steps that were left out.
         if !self.world.prelude(&action.kind).is_empty() {
             return None;
         }
@@ -149,14 +154,15 @@ impl Replay {
     }
 }
 
-/// The script of the actions that follow a world. Its ids are their steps plus `offset`.
+/// Converts the actions that follow the state `world` to a script. Entry ids are step numbers plus `offset`.
 pub(super) fn script(world: &World, actions: &[Action], offset: u32) -> Vec<Entry> {
     let mut replay = Replay::new(world.clone());
     let ids = world.step() as u32 + offset + 1..;
     ids.zip(actions).filter_map(|(id, action)| replay.record(id, action)).collect()
 }
 
-/// For each action, whether it was due by itself. Empty unless most were, so that the run follows the clock.
+/// For each action, whether it is the one that the scheduler would have picked by simulated time. Empty
+/// unless most are, which marks a run that is driven by time.
 pub(super) fn scheduled(mut world: World, actions: &[Action]) -> Vec<bool> {
     let is_due = |action: &Action| {
         let is_due = world.next_action(Schedule::ByTime).as_ref() == Some(action);
@@ -175,24 +181,24 @@ fn is_lost_in_crash(world: &World, message: &Envelope) -> bool {
     message.lost && world.config().crash_loses_messages() == Some(true)
 }
 
-/// True if dropping a message is a fault of its own, and no consequence of a crash or a cut.
+/// True if dropping the message is a fault of its own, rather than the result of a crash or a partition.
 pub(super) fn is_chosen_loss(world: &World, message: &Envelope) -> bool {
     !is_lost_in_crash(world, message) && !world.is_undeliverable(message)
 }
 
-/// The action of a step, counted from 1. Outside the run, only time passes.
+/// The action of a step, counted from 1. Returns `Wait` for a step outside the run.
 pub(super) fn kind_at(timeline: &Timeline, step: u64) -> &ActionKind {
     let action = step.checked_sub(1).and_then(|index| timeline.action(BranchId(0), index));
     action.map_or(&ActionKind::Wait, |it| &it.kind)
 }
 
-/// True if a step only sets an outcome for the step that follows.
+/// True if the step only fixes the outcome of a random choice in a following step.
 pub(super) fn is_choice(timeline: &Timeline, step: u64) -> bool {
     matches!(kind_at(timeline, step), ActionKind::Choose { .. })
 }
 
-/// How far an action departs from what the protocol may assume: the messages that it overtakes on an ordered
-/// link, the ordered timers that it passes, a loss without a fault, a fault that is not tolerated.
+/// Counts how many of the protocol's assumptions an action breaks: messages overtaken on an ordered link,
+/// ordered timers fired out of turn, a loss that no other fault explains, and a fault that is not tolerated.
 pub(super) fn breaches(world: &World, action: &Action) -> usize {
     let config = world.config();
     let is_untolerated = |fault, node| world.tolerance(fault, node) == Ok(Tolerance::UpTo(0));

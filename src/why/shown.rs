@@ -1,4 +1,4 @@
-//! The violation that a whole run shows, and whether its scenario expects it.
+//! Finds the violation that a complete run exhibits, and decides whether the run's scenario expects it.
 
 use consistency::{Model, Verdict};
 use stdx::conclusion::Conclusion;
@@ -18,13 +18,13 @@ use crate::world::{Schedule, Status, World};
 pub(crate) struct ShownViolation {
     pub property: Phrase,
     pub reason: Phrase,
-    /// True if the scenario describes this very violation.
+    /// True if the scenario itself declares this violation, for example with an `expect` line.
     #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "the page has no exit status"))]
     pub is_expected: bool,
 }
 
 impl ShownViolation {
-    /// The first violation of a run that meets all its expectations.
+    /// The first violation of a run, if it has one. The run must have met all of its `expect` lines.
     pub fn of(timeline: &Timeline) -> Option<Self> {
         let end = end_of(timeline);
         Self::of_guarantee(timeline, &end)
@@ -45,10 +45,12 @@ impl ShownViolation {
             Failure::Liveness { goal: goal @ Goal::Property(function), .. } => {
                 return Self::of_function(timeline, end, goal, &function.name);
             }
-            // Different copies count as a failure only in a scenario that ends by expecting them.
+            // Diverging replicas are reported only if the scenario ends by expecting them, so this is
+            // expected.
             Failure::Liveness { goal: Goal::Convergence, .. } => (liveness(CONVERGED), true),
             Failure::Liveness { goal: Goal::Answer(..), is_repaired } => {
-                // Every request is open at first, so an earlier `expect reply A open` describes no failure.
+                // Every request is unanswered at first, so only an `expect reply A open` at the last step
+                // counts.
                 let is_expected = expected_replies(timeline, end)
                     .any(|(step, record)| step == end.step() && record.completion.is_none());
                 (liveness(if *is_repaired { ANSWERED } else { UNREPAIRED }), is_expected)
@@ -69,7 +71,7 @@ impl ShownViolation {
         let is_named = timeline.expected().any(
             |(_, it)| matches!(it, Expectation::History(named, false) if model.implies(*named)),
         );
-        // A history has two positions for each step.
+        // `violation.at` is a position in the history, which has two positions for each step.
         let has_wrong_reply = expected_replies(timeline, end)
             .filter_map(|(step, it)| it.completion.as_ref().filter(|it| it.return_step <= step))
             .any(|reply| reply.return_step == violation.at / 2);
@@ -104,7 +106,7 @@ fn name_of(model: Model) -> Phrase {
     phrase!("consistency ({0})", model.info().id)
 }
 
-/// The step of each `expect reply`, and the operation that it is about.
+/// For each `expect reply` line of the scenario, its step and the client operation that it refers to.
 fn expected_replies<'a>(
     timeline: &'a Timeline,
     end: &'a World,
@@ -116,7 +118,8 @@ fn expected_replies<'a>(
     })
 }
 
-/// Stale reads violate eventual consistency only after the writes have had time to spread.
+/// True if all faults are repaired and the last write had time to spread before the last request. Only then
+/// does a stale read violate eventual consistency.
 fn have_writes_spread(end: &World) -> bool {
     let records = end.history().records();
     let last_ms = records.last().map_or(0, |it| it.call_ms);
@@ -124,7 +127,7 @@ fn have_writes_spread(end: &World) -> bool {
     repairs(end).is_empty() && write.is_none_or(|it| it.call_ms + STALL_MS <= last_ms)
 }
 
-/// True if the pending messages and timers meet a goal, so that the world is no dead end.
+/// True if the goal is met when the run continues from `end` with its pending messages and timers.
 fn is_met_later(goal: &Goal, end: &World) -> bool {
     const ACTIONS_MAX: u64 = 1_000;
     let mut world = end.clone();
@@ -135,7 +138,8 @@ fn is_met_later(goal: &Goal, end: &World) -> bool {
     goal.is_met(&world, end.step())
 }
 
-/// A consistency model that the scenario expects to be violated, which the protocol need not guarantee.
+/// The violation of a consistency model that the scenario expects to be violated, even if the protocol does
+/// not guarantee that model.
 fn expected_anomaly(timeline: &Timeline) -> Option<ShownViolation> {
     let anomalies = timeline.expected().filter_map(|(step, expectation)| match expectation {
         Expectation::History(model, false) => Some((step, *model)),
@@ -147,7 +151,8 @@ fn expected_anomaly(timeline: &Timeline) -> Option<ShownViolation> {
     Some(ShownViolation { property: name_of(model), reason, is_expected: true })
 }
 
-/// The failure of a function that only searches and sweeps call, so that their links reproduce it.
+/// Reports an error in a model's functions for forged messages or for tolerated faults. A plain run does not
+/// call them, but the link from a search or a sweep must reproduce their error.
 fn failing_function(end: &World) -> Option<ShownViolation> {
     let faults = [FaultKind::Crash, FaultKind::DiskLoss, FaultKind::ClockSkew];
     let reason = (0..end.config().nodes).map(NodeId).find_map(|node| {

@@ -1,4 +1,5 @@
-//! Worlds as the states of a search: their keys, and their successors for each outcome of a choice.
+//! Helpers for searching over simulation states: a key for deduplication, and the successors of a state for
+//! every outcome of an action's random choices.
 
 use super::failure::Failure;
 use super::futures::COPY_WORK;
@@ -8,13 +9,14 @@ use crate::protocol::choice::next_outcomes;
 use crate::world::World;
 use stdx::stable_hash::hash_of;
 
-/// The most combinations of outcomes that one action may have.
+/// The maximum number of combinations of random outcomes that are enumerated for one action.
 const VARIANTS_MAX: usize = 20_000;
 
-/// Equal for two worlds in which the same events have the same effects, apart from time.
+/// A hash for deduplicating states. Two states have the same hash if, apart from time, the same events have
+/// the same effects in both.
 pub(super) fn state_key(world: &World, failure: &Failure) -> u64 {
     let history = matches!(failure, Failure::Model(_)).then(|| world.history().records());
-    // The cluster's fingerprint has the messages as a multiset, without their order and their fate.
+    // The cluster's fingerprint treats messages as a multiset, so add their order and whether they are lost.
     let mut queues = 0_u64;
     for (index, own) in world.envelopes().enumerate() {
         let earlier = world.envelopes().take(if world.is_ordered(own) { index } else { 0 });
@@ -25,7 +27,7 @@ pub(super) fn state_key(world: &World, failure: &Failure) -> u64 {
     hash_of(&(world.cluster_fingerprint(), history, queues, world.broken_links(), is_violated))
 }
 
-/// The world after some actions; `None` if one of them is refused.
+/// The state after applying `actions` to a copy of `world`; `None` if one of them is refused.
 pub(super) fn after(world: &World, actions: &[Action], work: &mut u64) -> Option<World> {
     let mut next = world.clone();
     actions.iter().try_for_each(|action| next.apply(action)).ok()?;
@@ -33,8 +35,8 @@ pub(super) fn after(world: &World, actions: &[Action], work: &mut u64) -> Option
     Some(next)
 }
 
-/// An action with each combination of its choices, and the worlds after them. `None` if the action is
-/// refused or has too many combinations.
+/// For each combination of outcomes of an action's random choices, the actions that produce it and the
+/// resulting state. `None` if the action is refused or has too many combinations.
 pub(super) fn variants(
     world: &World,
     action: &Action,

@@ -163,7 +163,7 @@ impl World {
     /// # Errors
     /// The reason why not.
     pub fn check(&self, kind: &ActionKind) -> Result<(), Refusal> {
-        let sheet = self.sheet;
+        let descriptor = self.descriptor;
         match kind {
             ActionKind::Wait => Ok(()),
             ActionKind::HealAll => {
@@ -264,7 +264,7 @@ impl World {
                 within(*ahead_ms, SPAN_MS_MAX, "milliseconds of jump")
             }
             ActionKind::SetRule { rule, on } => {
-                if usize::from(rule.0) >= sheet.rules.len() {
+                if usize::from(rule.0) >= descriptor.rules.len() {
                     Err(Refusal::NoSuchName)
                 } else {
                     let is_split = self.rules_split.contains(*rule);
@@ -273,13 +273,13 @@ impl World {
             }
             ActionKind::SetRuleAt { node, rule, on } => {
                 self.known_status(*node)?;
-                if usize::from(rule.0) >= sheet.rules.len() {
+                if usize::from(rule.0) >= descriptor.rules.len() {
                     return Err(Refusal::NoSuchName);
                 }
                 changes_something(self.rules_of(*node).contains(*rule) != *on)
             }
             ActionKind::Invoke { client, node, operation } => {
-                if !sheet.operations.contains(&operation.kind()) {
+                if !descriptor.operations.contains(&operation.kind()) {
                     return Err(Refusal::NoSuchName);
                 }
                 if let Some(node) = node {

@@ -40,7 +40,7 @@ impl World {
     }
 
     /// The units of work of all actions so far.
-    pub(crate) fn work(&self) -> u64 {
+    pub fn work(&self) -> u64 {
         self.cost.work
     }
 
@@ -71,12 +71,12 @@ impl World {
     }
 
     /// The share of the nearer bound that is used, per mille.
-    pub(crate) fn used_permille(&self) -> u64 {
+    pub fn used_permille(&self) -> u64 {
         (self.cost.work / (RUN_WORK_MAX / 1000)).max(self.cost.values / (RUN_VALUES_MAX / 1000))
     }
 
     /// Checks that a run may go on from here. Searches have limits of their own, and do not ask.
-    pub(crate) fn within_bounds(&self) -> Result<(), Refusal> {
+    pub fn within_bounds(&self) -> Result<(), Refusal> {
         if self.cost.work >= RUN_WORK_MAX {
             return Err(Refusal::Bound("units of work in a run", RUN_WORK_MAX));
         }

@@ -9,7 +9,7 @@ use super::{Config, World};
 use crate::model::caveat::{Caveat, UNTESTED_RULES};
 use crate::model::cutoff::{Cutoff, Cutoffs};
 use crate::model::ids::{NodeId, RuleSet};
-use crate::protocol::Sheet;
+use crate::protocol::Descriptor;
 use crate::protocol::machine::Input;
 use stdx::conclusion::LIMIT;
 use stdx::stable_hash::StableHasher;
@@ -101,7 +101,7 @@ impl World {
     }
 
     fn rules_off_at(&self, node: NodeId) -> RuleSet {
-        RuleSet(self.sheet.all_rules().0 & !self.rules_of(node).0)
+        RuleSet(self.descriptor.all_rules().0 & !self.rules_of(node).0)
     }
 }
 
@@ -121,7 +121,7 @@ impl Coverage {
     }
 
     /// A sentence for each limit of the simulator that was reached. No option lifts these limits.
-    pub(crate) fn reached_limits(&self) -> Vec<Phrase> {
+    pub fn reached_limits(&self) -> Vec<Phrase> {
         let mut limits = Vec::new();
         if self.cutoffs.contains(Cutoff::Network) {
             limits.push(phrase!(
@@ -175,7 +175,7 @@ impl Coverage {
     }
 
     /// The handlers that never ran, by the names that source code gives them, and the number of all.
-    fn idle_handlers(&self, sheet: &Sheet, config: &Config) -> (Vec<String>, usize) {
+    fn idle_handlers(&self, descriptor: &Descriptor, config: &Config) -> (Vec<String>, usize) {
         let is_source = config.source().is_some();
         let (mut idle, mut count) = (Vec::new(), 0);
         let mut note = |bits: u64, place: usize, prefix: &str, name: &str| {
@@ -187,34 +187,38 @@ impl Coverage {
                 });
             }
         };
-        for (place, kind) in sheet.messages.iter().enumerate() {
+        for (place, kind) in descriptor.messages.iter().enumerate() {
             note(self.messages, place, "on_", kind.name);
         }
-        for (place, kind) in sheet.timers.iter().enumerate() {
+        for (place, kind) in descriptor.timers.iter().enumerate() {
             note(self.timers, place, "timeout_", kind.name);
         }
-        for kind in sheet.operations {
+        for kind in descriptor.operations {
             note(self.operations, kind.number().into(), "client_", kind.name);
         }
-        for (place, kind) in sheet.commands.iter().enumerate() {
+        for (place, kind) in descriptor.commands.iter().enumerate() {
             let is_action = config.is_action(place as u8);
             note(self.commands, place, if is_action { "action_" } else { "command_" }, kind.name);
         }
         (idle, count)
     }
 
-    fn fact_caveat(&self, sheet: &Sheet, config: &Config) -> Option<Caveat> {
-        if config.definition.is_none() && sheet.timer("election").is_some() && self.witnessed == 0 {
+    fn fact_caveat(&self, descriptor: &Descriptor, config: &Config) -> Option<Caveat> {
+        if config.definition.is_none()
+            && descriptor.timer("election").is_some()
+            && self.witnessed == 0
+        {
             let text = "No leader was elected, so the invariants were not tested.";
             return Some(Caveat::gap("no-election", text.into()));
         }
         config.module()?;
-        if sheet.invariants.len() == 1 {
+        if descriptor.invariants.len() == 1 {
             let text = "The module has no invariant, except that no step may trap.".to_owned();
-            let inconclusive = self.idle_handlers(sheet, config).1 == 0;
+            let inconclusive = self.idle_handlers(descriptor, config).1 == 0;
             return Some(Caveat { kind: "no-invariant", text: text.into(), inconclusive });
         }
-        let idle = sheet.invariants.iter().enumerate().filter(|it| self.lacks_facts(config, it.0));
+        let idle =
+            descriptor.invariants.iter().enumerate().filter(|it| self.lacks_facts(config, it.0));
         let names = idle.map(|(_, invariant)| invariant.id).collect::<Vec<_>>().join(", ");
         let text =
             || phrase!("No node reported a leader or a decision for these invariants: {0}.", names);
@@ -222,14 +226,14 @@ impl Coverage {
     }
 
     /// What runs with this coverage say nothing about. `off` are the rules that were switched off in them.
-    pub fn caveats(&self, sheet: &Sheet, config: &Config, off: RuleSet) -> Vec<Caveat> {
+    pub fn caveats(&self, descriptor: &Descriptor, config: &Config, off: RuleSet) -> Vec<Caveat> {
         let mut caveats = config.source_caveats();
         caveats.extend(self.reached_limits().into_iter().map(|text| Caveat::gap(LIMIT, text)));
-        caveats.extend(self.fact_caveat(sheet, config));
+        caveats.extend(self.fact_caveat(descriptor, config));
         // In the user's code, this is the sign that no election or replication has begun.
         let is_local =
             config.user_code().is_some() && self.messages | self.timers | self.commands == 0;
-        let (idle, count) = self.idle_handlers(sheet, config);
+        let (idle, count) = self.idle_handlers(descriptor, config);
         let names = idle.join(", ");
         if count == 0 && config.code().is_some_and(|code| code.program().start_line().is_none()) {
             let text = "The source code has no handler, so nothing can happen.";
@@ -242,8 +246,8 @@ impl Coverage {
             caveats.push(Caveat::gap("handlers", text));
         } else if is_local
             && config.nodes > 1
-            && !sheet.messages.is_empty()
-            && !sheet.timers.is_empty()
+            && !descriptor.messages.is_empty()
+            && !descriptor.timers.is_empty()
         {
             let text = "Only client requests were handled: no timer fired, and no node heard from another.";
             caveats.push(Caveat::gap("handlers", text.into()));
@@ -252,7 +256,8 @@ impl Coverage {
                 .push(Caveat::note("handlers", phrase!("These handlers never ran: {0}.", names)));
         }
         let unused = off.iter().filter(|rule| !self.missed().contains(*rule));
-        let unused: Vec<&str> = unused.map(|rule| sheet.rules[usize::from(rule.0)].id).collect();
+        let unused: Vec<&str> =
+            unused.map(|rule| descriptor.rules[usize::from(rule.0)].id).collect();
         if !unused.is_empty() {
             let text = phrase!(
                 "These rules are off but never decided anything, so they may still be needed: {0}. Allow the \
@@ -267,17 +272,17 @@ impl Coverage {
 
 impl Config {
     /// The definition, if source code defines the protocol.
-    pub(crate) fn source(&self) -> Option<&crate::protocol::Definition> {
+    pub fn source(&self) -> Option<&crate::protocol::Definition> {
         self.definition.as_ref().filter(|definition| definition.declarations.code.is_some())
     }
 
     /// The runs of a text that lists its own steps, such as SQL.
-    pub(crate) fn scripted(&self) -> Option<&[crate::protocol::definition::ScriptedRun]> {
+    pub fn scripted(&self) -> Option<&[crate::protocol::definition::ScriptedRun]> {
         self.definition.as_ref()?.declarations.scripted.as_deref()
     }
 
     /// The definition, if a scenario carries its text after the line `program`.
-    pub(crate) fn text(&self) -> Option<&crate::protocol::Definition> {
+    pub fn text(&self) -> Option<&crate::protocol::Definition> {
         self.source().or(self.scripted().and(self.definition.as_ref()))
     }
 
@@ -382,9 +387,9 @@ impl Config {
             });
         }
         // The last invariant is `no-failure`, which every source has.
-        if source.sheet.invariants.len() == 1 {
+        if source.descriptor.invariants.len() == 1 {
             let text = "The source code has no invariant, except that no handler may fail.";
-            let Sheet { messages, timers, operations, commands, .. } = source.sheet;
+            let Descriptor { messages, timers, operations, commands, .. } = source.descriptor;
             let handlers = messages.len() + timers.len() + operations.len() + commands.len();
             let inconclusive = handlers == 0 && self.has_only_invariants();
             caveats.push(Caveat { kind: "no-invariant", text: text.into(), inconclusive });

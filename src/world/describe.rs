@@ -4,12 +4,12 @@ use super::{World, kind_name};
 use crate::model::action::{ActionForm, ActionKind, Input, Inputs};
 use crate::model::ids::{MessageId, NodeId};
 use crate::model::sites::Sites;
-use crate::protocol::Sheet;
+use crate::protocol::Descriptor;
 use stdx::{Phrase, Say, phrase};
 
 /// The line of an action in a scenario. `message` stands for the message that it is about, if there is one.
 pub(crate) fn action_line(
-    sheet: &Sheet,
+    descriptor: &Descriptor,
     sites: &Sites,
     form: &ActionForm,
     inputs: &Inputs,
@@ -20,7 +20,7 @@ pub(crate) fn action_line(
         Input::by_ms => inputs.by_ms.said(),
         Input::node => inputs.node.said(),
         Input::timer => {
-            let timer = sheet.timers.get(usize::from(inputs.timer.0));
+            let timer = descriptor.timers.get(usize::from(inputs.timer.0));
             timer.map_or("?", |timer| timer.name).into()
         }
         Input::from => sites.names(*inputs.from).join(" ").into(),
@@ -28,7 +28,7 @@ pub(crate) fn action_line(
         Input::rate_permille => inputs.rate_permille.said(),
         Input::ahead_ms => inputs.ahead_ms.said(),
         Input::rule => {
-            let rule = sheet.rules.get(usize::from(inputs.rule.0));
+            let rule = descriptor.rules.get(usize::from(inputs.rule.0));
             rule.map_or("?", |rule| rule.id).into()
         }
         Input::on => if inputs.on { "on" } else { "off" }.into(),
@@ -36,7 +36,7 @@ pub(crate) fn action_line(
         Input::asked => inputs.asked.map_or(Phrase::default(), |node| node.said()),
         Input::operation => inputs.operation.said(),
         Input::command => {
-            let command = sheet.commands.get(usize::from(inputs.command));
+            let command = descriptor.commands.get(usize::from(inputs.command));
             command.map_or("?", |command| command.name).into()
         }
         Input::argument => inputs.argument.said(),
@@ -80,13 +80,13 @@ impl World {
             true => self.message_line(inputs.message),
             false => Phrase::default(),
         };
-        action_line(self.sheet(), self.sites(), form, &inputs, &message)
+        action_line(self.descriptor(), self.sites(), form, &inputs, &message)
     }
 
     fn message_line(&self, id: MessageId) -> Phrase {
         match (self.message(id), self.message_label(id)) {
             (Some(info), Some(label)) => {
-                let kind = kind_name(self.sheet(), info.kind);
+                let kind = kind_name(self.descriptor(), info.kind);
                 phrase!("{0}->{1} {2} ({3})", info.from, info.to, kind, label.detail())
             }
             _ => "a message that is gone".into(),
@@ -98,8 +98,8 @@ impl World {
         let view = self.node_view(node);
         let mut line = format!("{node} {}", view.role);
         // A protocol that somebody wrote may count no terms.
-        if !self.sheet().period.is_empty() {
-            line.push_str(&format!(" {} {}", self.sheet().period, view.period));
+        if !self.descriptor().period.is_empty() {
+            line.push_str(&format!(" {} {}", self.descriptor().period, view.period));
         }
         for log in &view.logs {
             line.push_str(&format!(" | {}", log.title));

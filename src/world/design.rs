@@ -45,7 +45,7 @@ impl Config {
     }
 
     /// The value of `budget(…)` in the source code.
-    pub(crate) fn declared_budget(&self) -> Option<Budget> {
+    pub fn declared_budget(&self) -> Option<Budget> {
         self.code()?.budget(self.nodes, &self.settings)
     }
 
@@ -55,7 +55,7 @@ impl Config {
     }
 
     /// Changes a setting. The number of nodes and the order of links follow, where they were as declared.
-    pub(crate) fn change_setting(&mut self, index: usize, value: u32) {
+    pub fn change_setting(&mut self, index: usize, value: u32) {
         let declared = |config: &Config| config.design().map(|it| (it.nodes, it.is_ordered));
         let former = declared(self);
         self.settings[index] = value;
@@ -73,7 +73,7 @@ impl Config {
         self.design().is_some_and(|design| design.is_declared)
     }
 
-    pub(crate) fn code(&self) -> Option<&dyn SourceCode> {
+    pub fn code(&self) -> Option<&dyn SourceCode> {
         self.definition.as_ref()?.declarations.code.as_deref()
     }
 
@@ -122,7 +122,7 @@ impl Config {
         if waits { Status::Paused } else { status }
     }
 
-    /// The action that calls an entry of the sheet's commands at a node. It has the argument only if
+    /// The action that calls an entry of the descriptor's commands at a node. It has the argument only if
     /// the entry takes one.
     pub fn command(&self, node: NodeId, command: u8, argument: NodeId) -> ActionKind {
         let handler =
@@ -136,7 +136,7 @@ impl Config {
         }
     }
 
-    /// True if this entry of the sheet's commands is a step that a node may take at any time.
+    /// True if this entry of the descriptor's commands is a step that a node may take at any time.
     pub(crate) fn is_action(&self, command: u8) -> bool {
         match self.code() {
             Some(code) => code.program().is_action(command.into()),
@@ -172,7 +172,7 @@ impl World {
     }
 
     /// [`World::changed_parts_in`] the notation of the source code.
-    pub(crate) fn changed_parts(
+    pub fn changed_parts(
         &self,
         before: &World,
         node: Option<NodeId>,
@@ -215,7 +215,7 @@ impl World {
     }
 
     /// The schedule of transactions, if source code shows one.
-    pub(crate) fn schedule(&self) -> Option<Result<Schedule, &'static str>> {
+    pub fn schedule(&self) -> Option<Result<Schedule, &'static str>> {
         let (_meter, members) = (Meter::start(super::bounds::ACTION_WORK_MAX), self.members());
         self.config.code()?.schedule(self.cluster(&members, &[], &[]))
     }
@@ -231,13 +231,13 @@ impl World {
     }
 
     /// Why a property of source code is false now.
-    pub(crate) fn reason_against(&self, property: &Handler) -> Option<Phrase> {
+    pub fn reason_against(&self, property: &Handler) -> Option<Phrase> {
         self.config.code()?.reason(property, self.cluster(&self.members(), &[], &[]))
     }
 
     /// The actions of a design that would have an effect now, for some outcome of their choices.
     pub fn possible_actions(&self) -> Vec<ActionKind> {
-        let (end, mut possible) = (self.sheet.commands.len(), Vec::new());
+        let (end, mut possible) = (self.descriptor.commands.len(), Vec::new());
         let declared = self.config.design().map_or(0, |design| design.actions);
         let first = if self.config.scripted().is_some() { 0 } else { end - declared };
         let mut work = 0;
@@ -282,7 +282,7 @@ impl World {
     }
 
     /// The number of a node's next choices whose outcomes are set.
-    pub(crate) fn outcomes_set(&self, node: NodeId) -> usize {
+    pub fn outcomes_set(&self, node: NodeId) -> usize {
         self.nodes[node.index()].outcomes.len()
     }
 
@@ -303,7 +303,7 @@ impl World {
     /// Starts a cluster anew in which nothing has happened, with these outcomes for its choices.
     pub(crate) fn start_anew(&mut self, outcomes: &[(NodeId, u16)]) {
         // It was made of this configuration before.
-        let Ok(mut new) = World::unstarted(self.sheet, self.machine, Arc::clone(&self.config))
+        let Ok(mut new) = World::unstarted(self.descriptor, self.machine, Arc::clone(&self.config))
         else {
             return;
         };
@@ -323,7 +323,7 @@ impl World {
         command: u8,
         argument: NodeId,
     ) -> Result<(), Refusal> {
-        let is_declared = usize::from(command) < self.sheet.commands.len()
+        let is_declared = usize::from(command) < self.descriptor.commands.len()
             && self.config.command(node, command, argument) == *kind;
         if is_declared { Ok(()) } else { Err(Refusal::NoSuchName) }
     }

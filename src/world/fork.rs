@@ -23,7 +23,6 @@ impl World {
     }
 
     /// The same world, whose clients make no further request by themselves.
-    #[cfg(any(test, target_arch = "wasm32"))]
     pub(crate) fn without_workload(mut self) -> World {
         Arc::make_mut(&mut self.config).workload = None;
         self

@@ -12,30 +12,30 @@ use crate::model::operation::{Operation, Text};
 use crate::model::picture::NodePicture;
 use crate::model::view::{Field, Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::cluster::ClusterState;
-use crate::protocol::{Answer, Definition, Sheet};
+use crate::protocol::{Answer, Definition, Descriptor};
 use consistency::Model;
 use stdx::{Phrase, Say, phrase};
 
-/// The kind of a client's request, beside the kinds of [`Sheet::messages`].
+/// The kind of a client's request, beside the kinds of [`Descriptor::messages`].
 pub const REQUEST_KIND: u8 = 200;
 /// The kind of a node's answer to a client.
 pub const REPLY_KIND: u8 = 201;
 
 /// The name of a message kind.
-pub fn kind_name(sheet: &Sheet, kind: u8) -> &'static str {
+pub fn kind_name(descriptor: &Descriptor, kind: u8) -> &'static str {
     match kind {
         REQUEST_KIND => "Request",
         REPLY_KIND => "Reply",
-        kind => sheet.messages.get(usize::from(kind)).map_or("?", |message| message.name),
+        kind => descriptor.messages.get(usize::from(kind)).map_or("?", |message| message.name),
     }
 }
 
 /// The message kind of that name, client messages included.
-pub fn kind_of_name(sheet: &Sheet, name: &str) -> Option<u8> {
+pub fn kind_of_name(descriptor: &Descriptor, name: &str) -> Option<u8> {
     match name {
         "Request" => Some(REQUEST_KIND),
         "Reply" => Some(REPLY_KIND),
-        name => sheet.message(name),
+        name => descriptor.message(name),
     }
 }
 
@@ -143,7 +143,7 @@ impl World {
     }
 
     /// The number of times that a node has started.
-    pub(crate) fn boots(&self, node: NodeId) -> u32 {
+    pub fn boots(&self, node: NodeId) -> u32 {
         self.nodes[node.index()].boots
     }
 
@@ -162,7 +162,7 @@ impl World {
     }
 
     /// The picture of one node.
-    pub(crate) fn node_picture(&self, node: NodeId) -> NodePicture {
+    pub fn node_picture(&self, node: NodeId) -> NodePicture {
         let owner = Owner { node, nodes: self.config.nodes, settings: &self.config.settings };
         self.machine.node_picture(
             owner,
@@ -183,7 +183,7 @@ impl World {
     }
 
     /// A node's view for a reader. Only that of a user-defined protocol differs.
-    pub(crate) fn node_in_words(&self, node: NodeId) -> NodeView {
+    pub fn node_in_words(&self, node: NodeId) -> NodeView {
         let (mut view, state) = (self.node_view(node), self.nodes[node.index()].node());
         self.machine.put_in_words(&mut view, self.disk_seen(node), state, self.config.nodes);
         view
@@ -191,15 +191,15 @@ impl World {
 
     /// The same for the fields of a message's label.
     #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
-    pub(crate) fn put_fields_in_words(&self, id: MessageId, fields: &mut [Field]) {
+    pub fn put_fields_in_words(&self, id: MessageId, fields: &mut [Field]) {
         if let Some(Payload::Protocol(message)) = self.network.get(id).map(|it| &it.payload) {
             self.machine.put_fields_in_words(fields, message, self.config.nodes);
         }
     }
 
     /// True if an invariant needs a rule in this configuration.
-    pub(crate) fn is_safety_rule(&self, rule: crate::model::ids::RuleId) -> bool {
-        let usual = || !self.sheet().rules[usize::from(rule.0)].protects.is_empty();
+    pub fn is_safety_rule(&self, rule: crate::model::ids::RuleId) -> bool {
+        let usual = || !self.descriptor().rules[usize::from(rule.0)].protects.is_empty();
         self.machine.is_safety_rule(rule, &self.config.settings).unwrap_or_else(usual)
     }
 
@@ -211,7 +211,7 @@ impl World {
     }
 
     /// True if a node is one of those that come to hold the same value of a key.
-    pub(crate) fn keeps_copy(&self, node: NodeId, key: &str) -> bool {
+    pub fn keeps_copy(&self, node: NodeId, key: &str) -> bool {
         let owner = Owner { node, nodes: self.config.nodes, settings: &self.config.settings };
         let state = self.nodes[node.index()].node();
         state.is_none_or(|state| self.machine.keeps_copy(state, key, &owner))
@@ -244,8 +244,7 @@ impl World {
     }
 
     /// The longest timer of the latest change of timers: the most and least milliseconds that it may run.
-    #[cfg(any(test, target_arch = "wasm32"))]
-    pub(crate) fn longest_armed(&self) -> Option<(u32, u32, TimerId)> {
+    pub fn longest_armed(&self) -> Option<(u32, u32, TimerId)> {
         self.scratch.longest_armed
     }
 
@@ -293,7 +292,7 @@ impl World {
     }
 
     /// True for a result whose client has called another operation since.
-    pub(crate) fn answers_earlier_request(&self, id: MessageId) -> bool {
+    pub fn answers_earlier_request(&self, id: MessageId) -> bool {
         let Some(envelope) = self.network.get(id) else { return false };
         let (Payload::Reply(reply), Endpoint::Client(to)) = (&envelope.payload, envelope.to) else {
             return false;
@@ -366,11 +365,11 @@ impl World {
         &self.network.cuts()[..self.nodes.len()]
     }
 
-    pub(crate) fn is_cut(&self, from: Endpoint, to: Endpoint) -> bool {
+    pub fn is_cut(&self, from: Endpoint, to: Endpoint) -> bool {
         self.network.is_cut(from, to)
     }
 
-    pub(crate) fn has_cuts(&self) -> bool {
+    pub fn has_cuts(&self) -> bool {
         self.network.cuts().iter().any(|unreachable| !unreachable.is_empty())
     }
 

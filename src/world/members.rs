@@ -136,7 +136,7 @@ mod tests {
                 .apply(&Action { at_ms: world.now_ms, kind: ActionKind::Deliver(message) })
                 .unwrap();
         }
-        let invariants = world.sheet().invariants;
+        let invariants = world.descriptor().invariants;
         world.violations.iter().map(|it| invariants[usize::from(it.invariant)].id).collect()
     }
 

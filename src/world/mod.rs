@@ -33,7 +33,7 @@ mod shared_actions;
 mod sites;
 mod stream;
 mod timers;
-pub(crate) mod tracing;
+pub mod tracing;
 pub mod workload;
 
 pub use client::Client;
@@ -64,7 +64,7 @@ use crate::protocol::choice::Record;
 use crate::protocol::cluster::ClusterState;
 use crate::protocol::machine::Machine;
 use crate::protocol::source_code::GhostVariables;
-use crate::protocol::{Effects, Execution, Opaque, Reply, Sheet};
+use crate::protocol::{Descriptor, Effects, Execution, Opaque, Reply};
 use stdx::Phrase;
 use stdx::added::Added;
 use stdx::stable_hash::{StableHasher, hash_of};
@@ -72,7 +72,7 @@ use stdx::stable_hash::{StableHasher, hash_of};
 /// An invariant that is false, since which action, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// An index into [`crate::protocol::Sheet::invariants`].
+    /// An index into [`crate::protocol::Descriptor::invariants`].
     pub invariant: u8,
     /// The number of the action that made it false.
     pub step: u64,
@@ -102,7 +102,7 @@ pub struct LastAction {
 /// A protocol's cluster with everything around it.
 #[derive(Clone)]
 pub struct World {
-    sheet: &'static Sheet,
+    descriptor: &'static Descriptor,
     machine: &'static dyn Machine,
     config: Arc<Config>,
     /// A bit for each site.
@@ -148,19 +148,19 @@ impl World {
     /// # Errors
     /// A configuration that cannot run, or an initial disk that the protocol cannot read.
     pub(crate) fn new(
-        sheet: &'static Sheet,
+        descriptor: &'static Descriptor,
         machine: &'static dyn Machine,
         config: Config,
     ) -> Result<Self, SetupError> {
         let _meter = stdx::meter::Meter::start(bounds::ACTION_WORK_MAX);
-        let mut world = Self::unstarted(sheet, machine, Arc::new(config))?;
+        let mut world = Self::unstarted(descriptor, machine, Arc::new(config))?;
         world.start_all();
         world.last = LastAction::default();
         Ok(world)
     }
 
     fn unstarted(
-        sheet: &'static Sheet,
+        descriptor: &'static Descriptor,
         machine: &'static dyn Machine,
         config: Arc<Config>,
     ) -> Result<Self, SetupError> {
@@ -181,7 +181,7 @@ impl World {
             })
             .collect();
         let mut world = World {
-            sheet,
+            descriptor,
             machine,
             failed_sites: 0,
             now_ms: 0,
@@ -255,8 +255,8 @@ impl World {
     }
 
     /// The protocol's description.
-    pub fn sheet(&self) -> &'static Sheet {
-        self.sheet
+    pub fn descriptor(&self) -> &'static Descriptor {
+        self.descriptor
     }
 
     /// The configuration.

@@ -10,11 +10,7 @@ use stdx::stable_hash::StableHasher;
 
 impl World {
     /// The step from `before` to this world; `None` unless a handler ran or a node crashed.
-    pub(crate) fn node_step<'a>(
-        &'a self,
-        before: &'a World,
-        action: &ActionKind,
-    ) -> Option<NodeStep<'a>> {
+    pub fn node_step<'a>(&'a self, before: &'a World, action: &ActionKind) -> Option<NodeStep<'a>> {
         let event = match action {
             ActionKind::Deliver(id) => {
                 let envelope = before.envelope(*id)?;
@@ -58,7 +54,7 @@ impl World {
     }
 
     /// True if the step from `before` to this world has another effect with a rule switched the other way.
-    pub(crate) fn depends_on(&self, rule: RuleId, before: &World, action: &Action) -> bool {
+    pub fn depends_on(&self, rule: RuleId, before: &World, action: &Action) -> bool {
         let (mut actual, mut other) = (self.clone(), before.clone());
         // A node's hash includes the rules that are off only there, so both worlds get the same rules.
         for world in [&mut actual, &mut other] {
@@ -89,7 +85,7 @@ impl World {
     }
 
     /// A hash of a node's fields, without its timers; `None` if the node is down.
-    pub(crate) fn fields_hash(&self, node: NodeId) -> Option<u64> {
+    pub fn fields_hash(&self, node: NodeId) -> Option<u64> {
         let mut hasher = StableHasher::default();
         self.machine.hash_node(self.nodes[node.index()].node()?, &mut hasher);
         Some(hasher.finish())

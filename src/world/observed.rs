@@ -12,12 +12,12 @@ use crate::protocol::{Fault, Opaque};
 
 impl World {
     /// The protocol's figure of these steps.
-    pub(crate) fn figure(&self, recent: RecentSteps<'_>) -> Picture {
+    pub fn figure(&self, recent: RecentSteps<'_>) -> Picture {
         self.machine.figure(recent)
     }
 
     /// The mistakes in the source of the figure that show in the step that led here.
-    pub(crate) fn figure_failures(&self, before: Option<&World>) -> Vec<(NodeId, Fault)> {
+    pub fn figure_failures(&self, before: Option<&World>) -> Vec<(NodeId, Fault)> {
         let new =
             self.network.in_flight().filter(|it| before.is_none_or(|old| !old.is_in_flight(it.id)));
         let sent = Vec::from_iter(new.filter_map(|envelope| match &envelope.payload {
@@ -32,7 +32,7 @@ impl World {
 
     /// What the protocol adds to a space-time diagram in the step that led here, with a phase for each of
     /// `sent`.
-    pub(crate) fn lane_additions(
+    pub fn lane_additions(
         &self,
         before: Option<&World>,
         sent: &[MessageId],

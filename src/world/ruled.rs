@@ -20,7 +20,7 @@ impl World {
     /// The rules that are switched off everywhere. A state is told by these: a rule that a protocol gets
     /// later is on in every run of before, and changes none of them.
     pub(super) fn rules_off(&self) -> RuleSet {
-        RuleSet(self.sheet.all_rules().0 & !self.rules.0)
+        RuleSet(self.descriptor.all_rules().0 & !self.rules.0)
     }
 
     /// Switches a rule at all nodes.

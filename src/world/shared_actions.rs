@@ -39,18 +39,18 @@ impl World {
     }
 
     /// The nodes that the last action has changed beside its own, ascending.
-    pub(crate) fn changed_others(&self) -> impl Iterator<Item = NodeId> {
+    pub fn changed_others(&self) -> impl Iterator<Item = NodeId> {
         self.record().into_iter().flat_map(|record| &record.written).map(|(id, _)| *id)
     }
 
     /// The nodes whose fields the last action has changed, if it is a shared one.
-    pub(crate) fn changed_by_shared_action(&self) -> impl Iterator<Item = NodeId> {
+    pub fn changed_by_shared_action(&self) -> impl Iterator<Item = NodeId> {
         let own = self.last.touched.filter(|_| self.record().is_some_and(|it| it.has_written_own));
         own.into_iter().chain(self.changed_others())
     }
 
     /// The node that acted last, and then the others that its action has changed.
-    pub(crate) fn touched_nodes(&self) -> impl Iterator<Item = NodeId> {
+    pub fn touched_nodes(&self) -> impl Iterator<Item = NodeId> {
         self.last.touched.into_iter().chain(self.changed_others())
     }
 

@@ -9,7 +9,7 @@ use crate::model::view::Quorum;
 impl Config {
     /// All nodes and clients.
     #[inline(never)]
-    pub(crate) fn members(&self) -> EndpointSet {
+    pub fn members(&self) -> EndpointSet {
         let mut members = EndpointSet::from(NodeSet::all(self.nodes));
         for client in 0..self.clients.min(CLIENTS_MAX) {
             members.insert(ClientId(client));
@@ -18,7 +18,7 @@ impl Config {
     }
 
     /// The conditions of a link without a `link` line.
-    pub(crate) fn default_link(&self, from: Endpoint, to: Endpoint) -> LinkConditions {
+    pub fn default_link(&self, from: Endpoint, to: Endpoint) -> LinkConditions {
         match self.sites.delay_ms(from, to) {
             Some(ms) => LinkConditions { delay_min_ms: ms, delay_max_ms: ms, ..self.network },
             None => self.network,
@@ -27,12 +27,12 @@ impl Config {
 }
 
 impl World {
-    pub(crate) fn sites(&self) -> &Sites {
+    pub fn sites(&self) -> &Sites {
         &self.config.sites
     }
 
     /// The conditions of a link.
-    pub(crate) fn link(&self, from: Endpoint, to: Endpoint) -> LinkConditions {
+    pub fn link(&self, from: Endpoint, to: Endpoint) -> LinkConditions {
         let own = self.config.links.get(&(from, to));
         own.copied().unwrap_or_else(|| self.config.default_link(from, to))
     }
@@ -58,13 +58,13 @@ impl World {
     }
 
     /// The number of voters in the first formula that has quorums, and those quorums.
-    pub(crate) fn voters_and_quorums(&self) -> Option<(u16, Vec<Quorum>)> {
+    pub fn voters_and_quorums(&self) -> Option<(u16, Vec<Quorum>)> {
         let formula = self.formulas().into_iter().find(|it| !it.quorums.is_empty())?;
         Some((formula.voters, formula.quorums))
     }
 
     /// True between a site's `fail` and its `recover`.
-    pub(crate) fn has_failed(&self, site: usize) -> bool {
+    pub fn has_failed(&self, site: usize) -> bool {
         self.failed_sites & 1 << site != 0
     }
 

@@ -14,7 +14,7 @@ use crate::protocol::source_code::{Debugger, SourceCode};
 
 /// Traces the worlds of one user-defined protocol.
 #[derive(Clone)]
-pub(crate) struct Tracing {
+pub struct Tracing {
     code: Arc<dyn SourceCode>,
     pub tracer: Arc<Tracer>,
 }
@@ -54,7 +54,7 @@ impl Debugger for Recording {
 }
 
 /// The copy of a world whose handlers are traced.
-pub(crate) struct TracedWorld {
+pub struct TracedWorld {
     pub world: World,
     recording: Arc<Recording>,
 }
@@ -85,7 +85,6 @@ impl Tracing {
         Some(Tracing { tracer: Arc::new(Tracer::new(code.program(), definition.source())), code })
     }
 
-    #[cfg(any(test, target_arch = "wasm32"))]
     pub fn program(&self) -> &language::Program {
         self.code.program()
     }
@@ -102,7 +101,6 @@ impl Tracing {
     }
 
     /// The traces of the invariants that the last action made false, and of a liveness property.
-    #[cfg(any(test, target_arch = "wasm32"))]
     pub fn violations(&self, world: &World, goal: Option<&language::Handler>) -> Vec<Trace> {
         let (program, members, mut traces) = (self.program(), world.members(), Vec::new());
         let _meter = Meter::start(ACTION_WORK_MAX);
@@ -118,7 +116,6 @@ impl Tracing {
     }
 
     /// True if a line is in a function that a handler can call.
-    #[cfg(any(test, target_arch = "wasm32"))]
     pub fn is_in_handler(&self, line: u32) -> bool {
         let functions = self.tracer.functions(self.program());
         let function = functions.iter().find(|(_, lines)| lines.contains(&line));
@@ -128,10 +125,9 @@ impl Tracing {
     }
 }
 
-#[cfg(any(test, target_arch = "wasm32"))]
 impl World {
     /// The fields that source code gives a node, and the ghost variables.
-    pub(crate) fn source_fields(&self, node: NodeId) -> Option<Vec<Variable>> {
+    pub fn source_fields(&self, node: NodeId) -> Option<Vec<Variable>> {
         let code = self.config.code()?;
         let state = code.state(node, self.cluster(&self.members(), &[], &[]));
         let ghost = self.variables.as_ref().map(|it| crate::protocol::seen(&*it.values));

@@ -6,16 +6,15 @@
 
 use crate::model::ids::ClientId;
 use crate::model::operation::{
-    APPEND, CAS, DELETE, DEQUEUE, ENQUEUE, GET, LOCK, Operation, OperationKind, PROPOSE, PUT,
-    TRANSFER, Text, UNLOCK,
+    APPEND, BANK_OPERATIONS, CAS, DELETE, DEQUEUE, ENQUEUE, GET, LOCK, Operation, OperationKind,
+    PROPOSE, PUT, TRANSFER, Text, UNLOCK,
 };
-use crate::protocol::Sheet;
-use crate::protocols::bank;
+use crate::protocol::Descriptor;
 use crate::world::{Config, World};
 use stdx::stable_hash::{Purpose, draw};
 
 /// The default range of a client's rest between two operations, in milliseconds.
-pub(crate) const REST_MS: (u32, u32) = (100, 300);
+pub const REST_MS: (u32, u32) = (100, 300);
 
 /// A way in which clients use a system.
 #[derive(Debug)]
@@ -82,14 +81,14 @@ pub fn find(id: &str) -> Option<(u8, &'static Workload)> {
 }
 
 /// The workloads that a protocol can carry.
-pub fn carried(sheet: &Sheet) -> impl Iterator<Item = &'static Workload> {
-    WORKLOADS.iter().filter(|workload| workload.is_carried_by(sheet))
+pub fn carried(descriptor: &Descriptor) -> impl Iterator<Item = &'static Workload> {
+    WORKLOADS.iter().filter(|workload| workload.is_carried_by(descriptor))
 }
 
 impl Workload {
     /// True if a protocol offers all its operations.
-    pub fn is_carried_by(&self, sheet: &Sheet) -> bool {
-        self.operations.iter().all(|kind| sheet.operations.contains(kind))
+    pub fn is_carried_by(&self, descriptor: &Descriptor) -> bool {
+        self.operations.iter().all(|kind| descriptor.operations.contains(kind))
     }
 
     /// The operation that a client calls after `count` others.
@@ -99,9 +98,10 @@ impl Workload {
     }
 
     /// The operation that a client calls after `count` others, with values that the world's protocol accepts.
-    pub(crate) fn operation_in(&self, world: &World, client: ClientId, count: u32) -> Operation {
+    pub fn operation_in(&self, world: &World, client: ClientId, count: u32) -> Operation {
         let Config { seed, clients, ref definition, .. } = *world.config();
-        let writes_amounts = definition.is_none() && world.sheet().operations == bank::OPERATIONS;
+        let writes_amounts =
+            definition.is_none() && world.descriptor().operations == BANK_OPERATIONS;
         (self.make)(&Turn { seed, client, count, clients, writes_amounts })
     }
 }

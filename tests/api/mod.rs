@@ -4,8 +4,8 @@ mod own_protocol;
 mod register;
 
 use consensus_playground::api::{ErrorKind, Run, SearchEnd, Verdict, check_history};
-use consensus_playground::internals::scenario::link::{Link, Recorded, encode};
-use consensus_playground::internals::scenario::text;
+use consensus_playground::scenario::link::{Link, Recorded, encode};
+use consensus_playground::scenario::text;
 
 const ELECTED: &str = "protocol raft\nnodes 3\nrun 400\nexpect leader n2";
 

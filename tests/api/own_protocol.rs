@@ -110,7 +110,7 @@ fn a_wrong_scenario_is_refused_at_its_line() {
 }
 
 #[test]
-fn a_sheet_that_cannot_be_used_is_refused() {
+fn a_descriptor_that_cannot_be_used_is_refused() {
     for (result, part) in [
         (Run::parse_with::<Register<2>>(""), "“raft”: a built-in protocol has this id"),
         (Run::parse_with::<Register<3>>(""), "expected one word"),

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use consensus_playground::api::protocol::*;
 
-/// `VARIANT` chooses the sheet: 0 is the usable one.
+/// `VARIANT` chooses the descriptor: 0 is the usable one.
 #[derive(Clone, Default)]
 pub struct Register<const VARIANT: u8 = 0>;
 
@@ -25,7 +25,7 @@ const fn rule(id: &'static str) -> Rule {
     Rule { id, source: "", text: "", without: "", protects: &[] }
 }
 
-const SHEET: Sheet = Sheet {
+const DESCRIPTOR: Descriptor = Descriptor {
     id: "register",
     title: "A primary and its copies",
     source: "",
@@ -42,14 +42,14 @@ const SHEET: Sheet = Sheet {
     operations: &[GET, PUT],
 };
 
-const SHEETS: [Sheet; 7] = [
-    SHEET,
-    Sheet { id: "random_register", ..SHEET },
-    Sheet { id: "raft", ..SHEET },
-    Sheet { id: "two words", ..SHEET },
-    Sheet { nodes_default: 6, ..SHEET },
-    Sheet { rules: &[rule("same"), rule("same")], ..SHEET },
-    Sheet { rules: &[const { rule("many") }; 65], ..SHEET },
+const SHEETS: [Descriptor; 7] = [
+    DESCRIPTOR,
+    Descriptor { id: "random_register", ..DESCRIPTOR },
+    Descriptor { id: "raft", ..DESCRIPTOR },
+    Descriptor { id: "two words", ..DESCRIPTOR },
+    Descriptor { nodes_default: 6, ..DESCRIPTOR },
+    Descriptor { rules: &[rule("same"), rule("same")], ..DESCRIPTOR },
+    Descriptor { rules: &[const { rule("many") }; 65], ..DESCRIPTOR },
 ];
 
 impl<const VARIANT: u8> Protocol for Register<VARIANT> {
@@ -59,7 +59,7 @@ impl<const VARIANT: u8> Protocol for Register<VARIANT> {
     /// The highest version that each node has had since each start: a crash may lose writes that were held.
     type Ghost = BTreeMap<(NodeId, u32), u64>;
 
-    const SHEET: &'static Sheet = &SHEETS[VARIANT as usize];
+    const DESCRIPTOR: &'static Descriptor = &SHEETS[VARIANT as usize];
 
     fn is_randomised(&self, _: u16, _: &[u32]) -> bool {
         VARIANT == 1

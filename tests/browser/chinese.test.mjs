@@ -19,9 +19,9 @@ const MOMENTS = 4;
 const sentences = (page, root = "body") =>
   page.evaluate((root) => {
     const CITATION = /[A-Z]\w+(?: and [A-Z]\w+| et al\.)? \d{4}/g;
-    const { sheet } = probe;
-    const sources = sheet
-      ? [sheet, ...sheet.rules, ...sheet.invariants]
+    const { descriptor } = probe;
+    const sources = descriptor
+      ? [descriptor, ...descriptor.rules, ...descriptor.invariants]
           .map(({ source }) => source)
           .sort((one, other) => other.length - one.length)
       : [];
@@ -106,10 +106,10 @@ test("the language is the first of the browser's that there is, and changes unde
   assert.deepEqual(await wordsOf(page), ["common.json", "messages.js", "raft.json", "sentence.json"]);
   const seen = () =>
     page.evaluate(() => {
-      const { frame, sheet } = probe;
+      const { frame, descriptor } = probe;
       return {
         role: frame.nodes[0].view.role,
-        rule: sheet.rules[0].text,
+        rule: descriptor.rules[0].text,
         names: [...document.querySelectorAll("[data-endpoint]")].map(({ ariaLabel }) => ariaLabel).join(),
       };
     });

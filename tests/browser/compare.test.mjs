@@ -92,7 +92,7 @@ test("a side takes settings, another protocol, a source and a module, and explai
   assert.equal(await form.locator("option[value=paxos]").count(), 0);
   await form.getByLabel("Protocol").selectOption("written kafka");
   await says(page, "Kafka’s clients wait");
-  await form.locator("[type=file]").setInputFiles("subjects/chain/model.py");
+  await form.locator("[type=file]").setInputFiles("content/subjects/chain/model.py");
   await says(page, "Chain replication answers");
   await form.locator("[type=file]").setInputFiles("pkg/modules/omnipaxos.wasm");
   await says(page, /omnipaxos/i);

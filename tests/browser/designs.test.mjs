@@ -94,7 +94,7 @@ test("a loop on a small phone scrolls, and has every label, the refusals and the
     pen.clearRect = () => (written.length = 0);
     pen.fillText = (text) => written.push(text);
   });
-  await openText(page, explorer.story().text);
+  await openText(page, explorer.counterexample().text);
   await seekEnd(page);
   await page.waitForFunction(() => {
     const count = (words) => written.filter((text) => words.test(text)).length;
@@ -226,7 +226,7 @@ def always_two(everyone):
 
 test("the editor's check of each design that it offers gives the command line's report", () => {
   const root = new URL("../../", import.meta.url);
-  const { designs } = JSON.parse(readFileSync(new URL("words/terms.json", root), "utf8"));
+  const { designs } = JSON.parse(readFileSync(new URL("pkg/words/terms.json", root), "utf8"));
   assert.equal(designs.length, 8);
   for (const { id } of designs) {
     const run = Playground.fromText(`protocol written ${id}\n`);
@@ -235,13 +235,13 @@ test("the editor's check of each design that it offers gives the command line's 
       while (explorer.advance(10_000) === "running");
       return explorer;
     };
-    const file = `subjects/${id}/model.py`;
+    const file = `content/subjects/${id}/model.py`;
     const native = JSON.parse(spawnSync(BINARY, ["explore", file, "--json"], { cwd: root }).stdout);
     const passed = search("");
     assert.deepEqual([passed.view().distinct, passed.report()], [native.distinct, native.report], id);
-    const failed = search(run.sheet().rules[0].id);
+    const failed = search(run.descriptor().rules[0].id);
     const violated = failed.report().properties.find(({ verdict }) => verdict === "violated");
-    const lasso = Playground.fromLink(failed.story().link).lasso();
+    const lasso = Playground.fromLink(failed.counterexample().link).lasso();
     assert.equal(lasso?.property, violated.kind === "liveness" ? violated.name : undefined, id);
   }
 });

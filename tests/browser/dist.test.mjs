@@ -36,12 +36,12 @@ test("a scenario's page and a lesson's has its title and leads to it; a frame wo
     assert.ok(readFileSync(join(SITE, "l", lesson, "picture.png")).length > 20_000, `${lesson}: something is drawn`);
   }
   const chapters = present
-    .get(`${versionOf(present)}/course/ORDER`)
+    .get(`${versionOf(present)}/pkg/course/ORDER`)
     .toString()
     .split("\n")
     .filter(Boolean);
   for (const chapter of chapters) {
-    const text = present.get(`${versionOf(present)}/course/${chapter}.txt`).toString();
+    const text = present.get(`${versionOf(present)}/pkg/course/${chapter}.txt`).toString();
     for (const [, id] of text.matchAll(/^(?:lesson|challenge) (\S+)$/gm))
       assert.ok(existsSync(join(SITE, "l", id, "index.html")), id);
   }

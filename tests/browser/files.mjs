@@ -38,7 +38,7 @@ export function siteFolder() {
 async function bundledCheckout() {
   const mirror = mkdtempSync(join(tmpdir(), "playground-checkout-"));
   process.once("exit", () => rmSync(mirror, { recursive: true, force: true }));
-  for (const folder of ["www", "embed", "scenarios", "course", "words", "q"])
+  for (const folder of ["www", "embed", "scenarios", "q"])
     symlinkSync(join(ROOT, folder), join(mirror, folder), "junction");
   for (const page of ["index.html", "compare.html", "consistency.html", "programs.html"])
     cpSync(join(ROOT, page), join(mirror, page));

@@ -1,4 +1,4 @@
-// The routes whose loading is tested and measured (benches/loading.mjs), and what counts as their first picture.
+// The routes whose loading is tested and measured (tests/benches/loading.mjs), and what counts as their first picture.
 
 export const ROUTES = {
   "landing page": "",

@@ -105,7 +105,7 @@ export function installProbe() {
       Playground: () => app()?.engine.Playground,
       frame: () => app()?.run.frame,
       about: () => app()?.run.about,
-      sheet: () => app()?.run.sheet,
+      descriptor: () => app()?.run.descriptor,
       scenarioId: () => app()?.run.scenarioId,
       selection: () => app()?.run.selection,
       playing: () => app()?.playback.playing,

@@ -18,7 +18,7 @@ const TEXT = `protocol wasm election@${HASH}\nwithout durable-vote\n`;
 const OTHER_BUILD = Buffer.concat([ELECTION, Buffer.from([0, 2, 1, 120])]);
 
 const press = (where, name) => where.getByRole("button", { name }).click();
-const runs = (page, title) => page.waitForFunction((wanted) => probe.sheet?.title === wanted, title);
+const runs = (page, title) => page.waitForFunction((wanted) => probe.descriptor?.title === wanted, title);
 
 async function drop(target, name, content) {
   const dataTransfer = await target.evaluateHandle(

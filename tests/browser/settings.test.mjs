@@ -189,18 +189,18 @@ test("with a workload clients ask by themselves, until it is taken out", async (
 });
 
 for (const protocol of ["raft", "multi_paxos", "abd"]) {
-  test(`a client is offered what the sheet of ${protocol} offers, with its parts`, async () => {
+  test(`a client is offered what the descriptor of ${protocol} offers, with its parts`, async () => {
     const { page, calm } = await open(browser, server.address, `?protocol=${protocol}&nodes=3&clients=1`);
     await pause(page);
-    const sheet = await page.evaluate(() => probe.sheet.operations);
+    const descriptor = await page.evaluate(() => probe.descriptor.operations);
     await fromRunMenu(page, "Request…");
     const operation = page.locator("#client-operation");
     await operation.waitFor();
     assert.deepEqual(
       await operation.locator("option").allInnerTexts(),
-      sheet.map(({ name }) => name),
+      descriptor.map(({ name }) => name),
     );
-    for (const { name, parts } of sheet) {
+    for (const { name, parts } of descriptor) {
       await operation.selectOption(name);
       const inputs = page.locator(".parts input");
       assert.deepEqual(
@@ -231,7 +231,7 @@ for (const protocol of ["raft", "multi_paxos", "abd"]) {
     const form = page.locator("#panel-inspector .invoke");
     assert.deepEqual(
       await form.locator("select").first().locator("option").allInnerTexts(),
-      sheet.map(({ name }) => name),
+      descriptor.map(({ name }) => name),
     );
     await form.locator("select").first().selectOption("get");
     await page.waitForFunction(() => document.querySelectorAll("#panel-inspector .invoke input").length === 1);

@@ -23,7 +23,7 @@ async function visit(query, prepare) {
 }
 
 test("a run fetches its own model and no other, and runs what the file says @short", async () => {
-  const edited = `${readFileSync("subjects/counter/model.py", "utf8")}# Edited.\n`;
+  const edited = `${readFileSync("content/subjects/counter/model.py", "utf8")}# Edited.\n`;
   const { page, fetched } = await visit("?lang=en&scenario=written/counter", (blank) =>
     blank.route("**/subjects/counter.json*", (route) => route.fulfill({ json: { "counter.py": edited } })),
   );

@@ -10,7 +10,7 @@ use std::time::Duration;
 use crate::common::command::{complains, concise, ends, json, playground};
 use crate::common::scratch::Scratch;
 use crate::common::tier::sample;
-use consensus_playground::internals::scenario::{presets, text};
+use consensus_playground::scenario::{presets, text};
 use serde_json::Value;
 
 fn shipped(id: &str) -> String {
@@ -417,7 +417,7 @@ fn check_goes_on_where_a_scenario_cannot_be_read_and_ends_with_two() {
 
 #[test]
 fn check_replays_chapters_of_the_course_and_says_on_which_line_they_are_wrong() {
-    let course = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("course");
+    let course = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("content/course");
     let quorums = course.join("quorums.txt");
     let text = std::fs::read_to_string(&quorums).unwrap();
     let items =

@@ -2,7 +2,7 @@
 //! failure.
 
 use consensus_playground::api::Run;
-use consensus_playground::internals::protocols::REGISTRY;
+use consensus_playground::protocols::REGISTRY;
 use serde_json::Value;
 
 use crate::common::command::{ends, json, playground};
@@ -156,7 +156,7 @@ fn no_built_in_protocol_passes_without_a_handler_or_an_election() {
         let id = entry.id();
         let run = Run::parse(&format!("protocol {id}\nnodes 3")).unwrap();
         let mut cases = vec![("timers=0", 3, "handlers")];
-        if entry.sheet().timer("election").is_some() {
+        if entry.descriptor().timer("election").is_some() {
             cases.extend([
                 ("operations=2,crashes=1", 3, "no-election"),
                 ("timers=1", 0, "evidence"),
@@ -243,7 +243,7 @@ fn a_replay_shows_its_failure_whatever_the_kind() {
 fn every_failing_seed_without_any_rule_replays_as_violated() {
     let mut count = 0;
     for entry in REGISTRY {
-        for rule in entry.sheet().rules {
+        for rule in entry.descriptor().rules {
             let line = format!("sweep {} --without {} --seeds 1..3", entry.id(), rule.id);
             for (status, verdict) in replays(&line, "") {
                 assert!(

@@ -38,10 +38,10 @@ fn why(result: &Value) -> &str {
     result["violated"]["why"].as_str().unwrap()
 }
 
-/// `answers/update-or-delete-cache.md` says so, but its table has only one circumstance in each cell.
+/// `content/answers/update-or-delete-cache.md` says so, but its table has only one circumstance in each cell.
 #[test]
 fn the_change_log_with_leases_survives_two_writers_a_slow_reader_and_a_crash_at_once() {
-    let model = concat!(env!("CARGO_MANIFEST_DIR"), "/subjects/cache/model.py");
+    let model = concat!(env!("CARGO_MANIFEST_DIR"), "/content/subjects/cache/model.py");
     let options = "--nodes 5 --set quick-reader=0 --budget crashes=1";
     assert_eq!(result(0, "explore", model, options)["result"], "exhausted");
 }
@@ -50,7 +50,7 @@ fn the_change_log_with_leases_survives_two_writers_a_slow_reader_and_a_crash_at_
 #[test]
 #[ignore = "large"]
 fn redlock_frees_every_key_and_ends_every_attempt() {
-    let model = include_str!("../../subjects/redlock/model.py");
+    let model = include_str!("../../content/subjects/redlock/model.py");
     let property = "def eventually_all_ended(everyone):\n    \
         return all(node.lock is None and node.phase != 'asking' for node in everyone)\n";
     let text = format!("{model}\n{property}");

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use consensus_playground::internals::scenario::text;
+use consensus_playground::scenario::text;
 
 use crate::common::command::{complains, ends, json};
 
@@ -141,7 +141,7 @@ fn messages_use_no_retired_word() {
 
 #[test]
 fn scenarios_and_lessons_use_no_retired_word() {
-    check_files(&["scenarios", "course"], ".txt", |text| {
+    check_files(&["scenarios", "content/course"], ".txt", |text| {
         let keywords = ["title ", "about ", "note ", "say ", "ask ", "choice ", "hint "];
         text.lines().filter(|line| keywords.iter().any(|word| line.starts_with(word))).collect()
     });
@@ -149,7 +149,7 @@ fn scenarios_and_lessons_use_no_retired_word() {
 
 #[test]
 fn the_manual_uses_no_retired_word() {
-    let paths = ["README.md", "CHANGELOG.md", "docs", "crates", "npm", "benches"];
+    let paths = ["README.md", "docs", "crates", "npm", "tests/benches"];
     check_files(&paths, ".md", |text| {
         let prose = text.split("```").step_by(2).flat_map(|part| part.split("\n\n"));
         prose.flat_map(|block| block.split("\n|")).flat_map(|block| block.split("\n- ")).collect()

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 
 use crate::common::command::{complains, concise, ends, json, playground};
 use crate::common::scratch::Scratch;
-use consensus_playground::internals::scenario::presets;
+use consensus_playground::scenario::presets;
 
 /// After that a command would be taken for one that hangs.
 const SOON: Duration = Duration::from_secs(300);
@@ -34,7 +34,7 @@ fn saved(text: &str) -> [(&'static str, Vec<u8>); 6] {
 
 #[test]
 fn a_text_is_the_same_in_whichever_way_it_was_saved() {
-    let chapter = std::fs::read_to_string(root("course/quorums.txt")).unwrap();
+    let chapter = std::fs::read_to_string(root("content/course/quorums.txt")).unwrap();
     let scenario = presets::find("raft/leader-crash").unwrap().text;
     let history = "{:process 0, :type :invoke, :f :write, :value \"é\"}\n\
                    {:process 0, :type :ok, :f :write, :value \"é\"}\n\n\
@@ -251,7 +251,8 @@ fn the_example_commands_end_soon() {
 /// The manuals' scenarios are run like everybody else's, and the README's first scenario is one.
 #[test]
 fn the_documents_of_the_repository_hold() {
-    let mut files = vec![root("README.md"), root("ARCHITECTURE.md"), root("benches/README.md")];
+    let mut files =
+        vec![root("README.md"), root("ARCHITECTURE.md"), root("tests/benches/README.md")];
     let mut pending = vec![root("docs")];
     while let Some(path) = pending.pop() {
         if path.is_dir() {

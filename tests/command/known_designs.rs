@@ -1,7 +1,7 @@
 //! The designs that ship, and what each command makes of a design.
 
-use consensus_playground::internals::protocols::written::{EXAMPLES, Listing};
-use consensus_playground::internals::scenario::program;
+use consensus_playground::protocols::python::{EXAMPLES, Listing};
+use consensus_playground::scenario::program;
 use serde_json::{Value, json as object};
 
 use crate::common::command::{complains, ends, json, playground};
@@ -49,7 +49,7 @@ fn each_design_passes_with_its_rules() {
 fn each_design_fails_without_each_rule_and_its_link_replays() {
     let mut failures = Vec::new();
     for (_, source) in designs() {
-        for rule in program::read(source).unwrap().sheet().rules {
+        for rule in program::read(source).unwrap().descriptor().rules {
             let found = json(&output(1, &format!("explore --json --without {}", rule.id), source));
             failures.push(format!("{}: {}", rule.id, with_verdict(&found, "violated").join(" ")));
             let replay = ends(0, &["run", "--link", found["link"].as_str().unwrap()], None);

@@ -102,7 +102,7 @@ fn agree(search: &str, code: i32, fields: &[&str]) -> Vec<Value> {
 #[test]
 #[ignore = "large"]
 fn workers_agree_on_designs() {
-    let design = |name: &str, options: &str| format!("subjects/{name}/model.py {options}");
+    let design = |name: &str, options: &str| format!("content/subjects/{name}/model.py {options}");
     let fields = ["distinct", "generated", "depth", "report", "caveats"];
     agree(&design("termination", "--nodes 4 --depth 8"), 3, &fields);
     agree(&design("kip101", "--depth 11"), 3, &fields);

@@ -64,7 +64,7 @@ fn every_page_and_folder_is_built_in() {
         "programs.html",
         "embed/index.html",
         "www/main.js",
-        "words/zh/common.json",
+        "pkg/words/zh/common.json",
         "pkg/page/main.js",
         "pkg/manual/index.html",
     ];

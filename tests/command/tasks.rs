@@ -1,6 +1,6 @@
 //! A teacher checks the task of docs/tasks.md, and a file of students' links to it.
 
-use consensus_playground::internals::course::assignment;
+use consensus_playground::course::assignment;
 
 use crate::common::command::{complains, ends, json, playground, verbatim};
 use crate::common::scratch::{Folder, Scratch};

@@ -1,9 +1,9 @@
 //! Why's analyses of scenarios and designs.
 
-use consensus_playground::internals::scenario::{Scenario, text};
-use consensus_playground::internals::why::{Analysis, Options, RunReport};
+use consensus_playground::scenario::{Scenario, text};
+use consensus_playground::why::{Analysis, Options, RunReport};
 
-pub fn written(header: &str, source: &str) -> Scenario {
+pub fn python(header: &str, source: &str) -> Scenario {
     text::parse(&format!("protocol written\n{header}\nprogram\n{source}")).unwrap()
 }
 

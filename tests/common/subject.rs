@@ -3,15 +3,13 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use consensus_playground::internals::experiments::sweep::{SweepRun, sweep_seed};
-use consensus_playground::internals::model::action::ActionKind;
-use consensus_playground::internals::model::ids::RuleId;
-use consensus_playground::internals::protocol::{Rule, Sheet};
-use consensus_playground::internals::protocols::{self, Entry};
-use consensus_playground::internals::scenario::{
-    Scenario, Step, expect, presets, run, text, transcript,
-};
-use consensus_playground::internals::world::{Schedule, World};
+use consensus_playground::experiments::sweep::{SweepRun, sweep_seed};
+use consensus_playground::model::action::ActionKind;
+use consensus_playground::model::ids::RuleId;
+use consensus_playground::protocol::{Descriptor, Rule};
+use consensus_playground::protocols::{self, Entry};
+use consensus_playground::scenario::{Scenario, Step, expect, presets, run, text, transcript};
+use consensus_playground::world::{Schedule, World};
 use proptest::prelude::*;
 
 use super::tier::{is_all, sample};
@@ -31,19 +29,19 @@ impl Subject {
         protocols::find(self.0).unwrap().1
     }
 
-    pub fn sheet(self) -> &'static Sheet {
-        self.entry().sheet()
+    pub fn descriptor(self) -> &'static Descriptor {
+        self.entry().descriptor()
     }
 
     pub fn rule(self, id: &str) -> (RuleId, &'static Rule) {
-        let place = self.sheet().rule(id).unwrap_or_else(|| panic!("there is no rule {id}"));
-        (place, &self.sheet().rules[usize::from(place.0)])
+        let place = self.descriptor().rule(id).unwrap_or_else(|| panic!("there is no rule {id}"));
+        (place, &self.descriptor().rules[usize::from(place.0)])
     }
 
     /// The line that switches the rule at a place off; nothing for none.
     pub fn off(self, rule: Option<u8>) -> String {
         rule.map_or(String::new(), |place| {
-            format!("\nwithout {}", self.sheet().rules[usize::from(place)].id)
+            format!("\nwithout {}", self.descriptor().rules[usize::from(place)].id)
         })
     }
 
@@ -179,9 +177,13 @@ impl Subject {
 
     /// Every rule protects invariants that exist, and is switched off in a shipped scenario.
     pub fn shows_every_rule(self) {
-        for rule in self.sheet().rules {
+        for rule in self.descriptor().rules {
             for invariant in rule.protects {
-                assert!(self.sheet().invariant(invariant).is_some(), "{}: {invariant}", rule.id);
+                assert!(
+                    self.descriptor().invariant(invariant).is_some(),
+                    "{}: {invariant}",
+                    rule.id
+                );
             }
             assert!(!self.without(rule.id).is_empty(), "no scenario is without {}", rule.id);
         }
@@ -216,7 +218,7 @@ impl Subject {
 /// The steps of a scenario; every expectation among them must be met.
 pub fn carry_out(sim: &mut World, scenario: &Scenario) {
     for step in &scenario.steps {
-        let words = text::print_step(scenario.sheet(), step);
+        let words = text::print_step(scenario.descriptor(), step);
         if let Step::Expect(expectation) = step {
             let met = expect::check(sim, expectation);
             met.unwrap_or_else(|found| panic!("{words}: {found}"));

@@ -1,14 +1,12 @@
 //! Worlds from scenario text, and a walk through time.
 
-use consensus_playground::internals::model::action::{Action, ActionKind};
-use consensus_playground::internals::model::ids::{
-    ClientId, MessageId, NodeId, NodeSet, RuleId, TimerId,
-};
-use consensus_playground::internals::model::operation::Operation;
-use consensus_playground::internals::protocols::REGISTRY;
-use consensus_playground::internals::scenario::run::matching;
-use consensus_playground::internals::timeline::{BranchId, Moment, Timeline};
-use consensus_playground::internals::world::{MessageInfo, Schedule, World, kind_of_name};
+use consensus_playground::model::action::{Action, ActionKind};
+use consensus_playground::model::ids::{ClientId, MessageId, NodeId, NodeSet, RuleId, TimerId};
+use consensus_playground::model::operation::Operation;
+use consensus_playground::protocols::REGISTRY;
+use consensus_playground::scenario::run::matching;
+use consensus_playground::timeline::{BranchId, Moment, Timeline};
+use consensus_playground::world::{MessageInfo, Schedule, World, kind_of_name};
 use proptest::prelude::*;
 
 use super::subject::{Subject, carry_out};
@@ -35,13 +33,9 @@ pub fn act(sim: &mut World, kind: ActionKind) {
 
 /// The messages of a kind in flight, oldest first.
 pub fn messages(sim: &World, kind: &str) -> Vec<MessageInfo> {
-    let kind = kind_of_name(sim.sheet(), kind).unwrap();
-    let any = consensus_playground::internals::scenario::Selector {
-        from: None,
-        to: None,
-        kind: Some(kind),
-        nth: 0,
-    };
+    let kind = kind_of_name(sim.descriptor(), kind).unwrap();
+    let any =
+        consensus_playground::scenario::Selector { from: None, to: None, kind: Some(kind), nth: 0 };
     matching(sim, &any).into_iter().map(|id| sim.message(id).unwrap()).collect()
 }
 

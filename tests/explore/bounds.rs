@@ -1,7 +1,7 @@
 //! A bound that cuts off a run is part of the verdict, and no pass rests on a default.
 
-use consensus_playground::internals::scenario::text;
-use consensus_playground::internals::{check::Replay, experiments::sweep::Sweep};
+use consensus_playground::scenario::text;
+use consensus_playground::{check::Replay, experiments::sweep::Sweep};
 use stdx::conclusion::Outcome;
 
 use crate::explore::designs::{search, search_with, verdicts};
@@ -29,8 +29,8 @@ fn liveness_follows_the_whole_graph_without_faults() {
 #[test]
 fn an_example_has_the_verdict_of_its_edited_copy() {
     for source in [
-        include_str!("../../subjects/logical-clocks/model.py"),
-        include_str!("../../subjects/archive/commit-wait/model.py"),
+        include_str!("../../content/subjects/logical-clocks/model.py"),
+        include_str!("../../content/subjects/archive/commit-wait/model.py"),
     ] {
         let [shipped, edited] = [source.to_owned(), format!("{source}\nEDITED = 1\n")]
             .map(|it| search(&it, "states 6000").conclusion);

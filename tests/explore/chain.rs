@@ -1,7 +1,7 @@
 //! Chain replication as `models/non_bft/chain_replication` in the repository stonysystems/tla-rs specifies
 //! it, against the counts of TLC in its `docs/non-bft-consensus/chain-replication.md`.
 
-use consensus_playground::internals::explore::spec::{Model, Packed};
+use consensus_playground::explore::spec::{Model, Packed};
 
 use crate::explore::counts::count;
 

@@ -53,7 +53,7 @@ def eventually_never(): return False";
 
 #[test]
 fn a_polling_ring_is_decided_if_messages_outrun_timers() {
-    let ring = include_str!("../../benches/designs/ring.py");
+    let ring = include_str!("../benches/designs/ring.py");
     assert_eq!(search(ring, "states 5000").verdict(), "holds");
     assert_eq!(search(&ring.replace("not rule", "rule"), "states 5000").verdict(), "violated");
     let undeclared = search(&ring.replace("timers=True", "timers=False"), "states 5000");

@@ -3,16 +3,14 @@
 
 use std::collections::BTreeMap;
 
-use consensus_playground::internals::explore::spec::{
-    Model, ModelSpace, PaxosModel, TwoPhaseCommitModel,
-};
-use consensus_playground::internals::explore::{
+use consensus_playground::explore::spec::{Model, ModelSpace, PaxosModel, TwoPhaseCommitModel};
+use consensus_playground::explore::{
     Breadth, Budget, Counts, Finding, FoundRun, Limits, Plan, Progress, Reductions, Space, Worlds,
-    minimise, searchable, tell,
+    counterexample_of, minimise, searchable,
 };
-use consensus_playground::internals::model::operation::Operation;
-use consensus_playground::internals::scenario::{Scenario, link, text, transcript};
-use consensus_playground::internals::timeline::{BranchId, Timeline};
+use consensus_playground::model::operation::Operation;
+use consensus_playground::scenario::{Scenario, link, text, transcript};
+use consensus_playground::timeline::{BranchId, Timeline};
 
 /// Distinct, generated and depth of a model, all of it.
 pub fn count(model: impl Model + 'static) -> (u64, u64, u32) {
@@ -46,7 +44,7 @@ fn scenario(header: &str) -> Scenario {
 
 fn worlds_of(scenario: &Scenario, change: impl FnOnce(&mut Plan)) -> Worlds {
     let timeline = Timeline::open(scenario.clone()).unwrap();
-    let mut plan = Plan::usual(scenario.sheet());
+    let mut plan = Plan::usual(scenario.descriptor());
     change(&mut plan);
     Worlds::new(timeline.world_at(BranchId(0), timeline.length(BranchId(0))), plan)
 }
@@ -78,7 +76,7 @@ fn find(header: &str, budget: &str, offers: &[&str]) -> Option<(String, usize)> 
     let actions = search.space().actions(&steps).unwrap();
     assert_eq!(minimise(search.space(), &actions), actions, "nothing can be left out");
     let run = FoundRun { actions, finding: finding.clone(), goal: Vec::new() };
-    let (told, actions) = (tell(&scenario, &run).unwrap(), run.actions);
+    let (told, actions) = (counterexample_of(&scenario, &run).unwrap(), run.actions);
     // The text and the link replay it, with the same sentence.
     let read = text::parse(&told.text).unwrap();
     assert_eq!(transcript::report(&read).failures, Vec::<String>::new(), "{}", told.text);
@@ -221,7 +219,7 @@ fn states_of_one_fingerprint_have_one_future() {
 fn a_goal_is_reached_by_a_passing_run() {
     let scenario = scenario(RAFT);
     let goal = |words: &str| {
-        use consensus_playground::internals::explore::Goal;
+        use consensus_playground::explore::Goal;
         match words.split_once(' ') {
             Some(("leaders", number)) => Goal::Leaders(number.parse().unwrap()),
             Some(("candidates", number)) => Goal::Candidates(number.parse().unwrap()),

@@ -1,7 +1,7 @@
 //! `cluster(constraint=…)`, many initial states, and declarations that depend on the settings.
 
-use consensus_playground::internals::scenario::link::{self, Link};
-use consensus_playground::internals::scenario::text;
+use consensus_playground::scenario::link::{self, Link};
+use consensus_playground::scenario::text;
 
 use crate::explore::designs::{search, search_with, verdicts};
 

@@ -1,11 +1,11 @@
 //! The meaning of each declaration of a design, shown by a pair of sources that differ in it alone.
 
-use consensus_playground::internals::experiments::sweep::sweep_seed_of;
-use consensus_playground::internals::explore::{self, Progress, SearchFacts, SearchReport};
-use consensus_playground::internals::model::caveat::Caveat;
-use consensus_playground::internals::scenario::{text, transcript};
-use consensus_playground::internals::timeline::{BranchId, Timeline};
-use consensus_playground::internals::why::violated_property;
+use consensus_playground::experiments::sweep::sweep_seed_of;
+use consensus_playground::explore::{self, Progress, SearchFacts, SearchReport};
+use consensus_playground::model::caveat::Caveat;
+use consensus_playground::scenario::{text, transcript};
+use consensus_playground::timeline::{BranchId, Timeline};
+use consensus_playground::why::violated_property;
 use stdx::conclusion::Conclusion;
 
 pub struct Searched {
@@ -46,9 +46,9 @@ pub fn search_with(header: &str, source: &str, request: &str) -> Searched {
     while search.advance(1000) == Progress::Running {}
     let mut lines = Vec::new();
     if let Some(run) = search.run().expect(source) {
-        let story = explore::tell(search.scenario(), &run).expect(source);
-        let replayed = transcript::report(&text::parse(&story.text).expect(source));
-        assert_eq!(replayed.failures, [""; 0], "{}", story.text);
+        let counterexample = explore::counterexample_of(search.scenario(), &run).expect(source);
+        let replayed = transcript::report(&text::parse(&counterexample.text).expect(source));
+        assert_eq!(replayed.failures, [""; 0], "{}", counterexample.text);
         let mut world = Timeline::open(scenario).unwrap().world_at(BranchId(0), 0);
         let mut first = None;
         for (place, action) in run.actions.iter().enumerate() {
@@ -60,20 +60,20 @@ pub fn search_with(header: &str, source: &str, request: &str) -> Searched {
         match first {
             Some(first) => {
                 // Stored times move on in a loop. The replay has to recognise it all the same.
-                let replay = Timeline::open(story.scenario.clone()).unwrap();
-                assert!(violated_property(&replay).is_some(), "{}", story.text);
+                let replay = Timeline::open(counterexample.scenario.clone()).unwrap();
+                assert!(violated_property(&replay).is_some(), "{}", counterexample.text);
                 assert!(
                     source.contains("now()") || first == world.cluster_fingerprint(),
                     "{}",
-                    story.text
+                    counterexample.text
                 );
-                assert!(world.awaited().is_some(), "{}", story.text);
+                assert!(world.awaited().is_some(), "{}", counterexample.text);
             }
-            None => assert!(!world.violations().is_empty(), "{}", story.text),
+            None => assert!(!world.violations().is_empty(), "{}", counterexample.text),
         }
-        lines = story.lines;
+        lines = counterexample.lines;
         let initial = lines.iter().filter(|line| line.as_str().ends_with("at start")).count();
-        assert_eq!(story.scenario.open_at as usize, initial);
+        assert_eq!(counterexample.scenario.open_at as usize, initial);
     }
     Searched {
         states: search.view().distinct,
@@ -83,7 +83,7 @@ pub fn search_with(header: &str, source: &str, request: &str) -> Searched {
         conclusion: SearchFacts::of(&*search).conclusion(),
         dead_end: search
             .dead_end()
-            .map(|run| explore::tell(search.scenario(), &run).unwrap().lines),
+            .map(|run| explore::counterexample_of(search.scenario(), &run).unwrap().lines),
     }
 }
 
@@ -278,8 +278,9 @@ fn gossip_reaches_each_partner_in_one_round() {
         let request = format!("budget timers=1\nallow timeout n1 round\ngoal {node} value x 1");
         let mut search = explore::open(&scenario, &request).unwrap();
         assert_eq!(search.advance(10_000), Progress::Found, "{node}");
-        let story = explore::tell(search.scenario(), &search.run().unwrap().unwrap()).unwrap();
-        assert_eq!(transcript::report(&story.scenario).failures, [""; 0]);
+        let counterexample =
+            explore::counterexample_of(search.scenario(), &search.run().unwrap().unwrap()).unwrap();
+        assert_eq!(transcript::report(&counterexample.scenario).failures, [""; 0]);
     }
 }
 
@@ -378,7 +379,7 @@ fn nothing_holds_that_nothing_has_tested() {
 fn errors_of_declarations_are_shown_with_those_of_the_language() {
     let source = "budget(timer=1)\ncluster(nodes=900)\ndef client_gett(client, key): pass
 def client_put(client): pass\ndef on_start(): unknown()\nx = = 1\npromises = 'fast'\n";
-    let faults = consensus_playground::internals::protocols::written::faults(source);
+    let faults = consensus_playground::protocols::python::faults(source);
     assert!(faults.iter().map(|it| it.line).eq(1..=7), "{faults:?}");
 }
 

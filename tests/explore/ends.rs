@@ -1,9 +1,7 @@
 //! Searches for convergence end without a finding where all rules are on.
 
-use consensus_playground::internals::explore::{
-    Finding, Progress, Request, begin, searchable, worlds_after,
-};
-use consensus_playground::internals::scenario::text;
+use consensus_playground::explore::{Finding, Progress, Request, begin, searchable, worlds_after};
+use consensus_playground::scenario::text;
 
 /// With every rule on, who keeps a copy comes to hold what was written; a node that keeps none is no witness.
 #[test]

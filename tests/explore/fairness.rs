@@ -1,7 +1,7 @@
 //! Declared fairness, and dead ends.
 
 use super::designs::{search, verdicts};
-use consensus_playground::internals::protocols::written::faults;
+use consensus_playground::protocols::python::faults;
 
 const BATCHES: &str = "cluster(nodes=1)\nbudget(crashes=0)\nfairness($)\nmemory(given=0, stored=0)
 def action_submit():

@@ -3,15 +3,15 @@
 
 use std::collections::BTreeMap;
 
-use consensus_playground::internals::experiments::sweep::sweep_seed_of;
-use consensus_playground::internals::explore::{
-    self, Budget, BudgetedEvent, Exploration, Finding, Progress, Reductions, tell,
+use consensus_playground::experiments::sweep::sweep_seed_of;
+use consensus_playground::explore::{
+    self, Budget, BudgetedEvent, Exploration, Finding, Progress, Reductions, counterexample_of,
 };
-use consensus_playground::internals::model::action::ActionKind;
-use consensus_playground::internals::model::ids::MessageId;
-use consensus_playground::internals::scenario::{Scenario, text, transcript};
-use consensus_playground::internals::timeline::{BranchId, Timeline};
-use consensus_playground::internals::world::{Status, World};
+use consensus_playground::model::action::ActionKind;
+use consensus_playground::model::ids::MessageId;
+use consensus_playground::scenario::{Scenario, text, transcript};
+use consensus_playground::timeline::{BranchId, Timeline};
+use consensus_playground::world::{Status, World};
 
 use crate::common::tier::sample;
 use crate::explore::generator::Dice;
@@ -51,7 +51,7 @@ fn is_undeliverable(world: &World, message: MessageId) -> bool {
 /// The printed text keeps the order of ordered links and the budget of losses, and shows the violation.
 fn check_run(search: &dyn Exploration, case: &str) {
     let run = search.run().unwrap().unwrap();
-    let told = tell(search.scenario(), &run).unwrap();
+    let told = counterexample_of(search.scenario(), &run).unwrap();
     let case = format!("{case}\n{}", told.text);
     let scenario = text::parse(&told.text).unwrap();
     assert_eq!(transcript::report(&scenario).failures, Vec::<String>::new(), "{case}");

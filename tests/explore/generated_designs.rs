@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use consensus_playground::internals::model::action::ActionKind;
-use consensus_playground::internals::model::ids::NodeId;
-use consensus_playground::internals::scenario::text;
-use consensus_playground::internals::timeline::{BranchId, Timeline};
-use consensus_playground::internals::world::World;
+use consensus_playground::model::action::ActionKind;
+use consensus_playground::model::ids::NodeId;
+use consensus_playground::scenario::text;
+use consensus_playground::timeline::{BranchId, Timeline};
+use consensus_playground::world::World;
 use stdx::stable_hash::hash_of;
 
 use crate::explore::designs::search;
@@ -161,7 +161,7 @@ def always_apart(everyone): return not everyone[0].b\n"
 
 #[test]
 fn logless_reconfiguration_has_as_many_states_as_in_python() {
-    let source = include_str!("../../benches/designs/logless.py").replace("servers=4", "servers=3");
+    let source = include_str!("../benches/designs/logless.py").replace("servers=4", "servers=3");
     // The output of `logless_bfs.py 3 2 3`.
     assert_eq!(search(&source, "").states, 2443);
 }

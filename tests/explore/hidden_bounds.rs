@@ -3,10 +3,10 @@
 
 use std::collections::BTreeSet;
 
-use consensus_playground::internals::model::action::ActionKind;
-use consensus_playground::internals::model::ids::NodeId;
-use consensus_playground::internals::scenario::text;
-use consensus_playground::internals::timeline::{BranchId, Timeline};
+use consensus_playground::model::action::ActionKind;
+use consensus_playground::model::ids::NodeId;
+use consensus_playground::scenario::text;
+use consensus_playground::timeline::{BranchId, Timeline};
 
 use crate::common::templates::generate;
 use crate::common::tier::sample;

@@ -4,14 +4,14 @@
 
 use std::collections::BTreeSet;
 
-use consensus_playground::internals::explore::{
-    Finding, Progress, Properties, Request, begin, hunts, minimise, run_of, search_caveats,
-    searchable, tell, with_cycles, worlds_after,
+use consensus_playground::explore::{
+    Finding, Progress, Properties, Request, begin, counterexample_of, hunts, minimise, run_of,
+    search_caveats, searchable, with_cycles, worlds_after,
 };
-use consensus_playground::internals::model::action::{Action, ActionKind};
-use consensus_playground::internals::protocols::REGISTRY;
-use consensus_playground::internals::scenario::{link, presets, text, transcript};
-use consensus_playground::internals::timeline::{BranchId, Timeline};
+use consensus_playground::model::action::{Action, ActionKind};
+use consensus_playground::protocols::REGISTRY;
+use consensus_playground::scenario::{link, presets, text, transcript};
+use consensus_playground::timeline::{BranchId, Timeline};
 
 use crate::common::tier::sample;
 
@@ -34,7 +34,7 @@ pub fn find(
     let mut search = with_cycles(begin(worlds, request.way, limits), limits);
     while search.advance(777) == Progress::Running {}
     let Some(found) = run_of(&*search).unwrap() else { return Err(search.progress()) };
-    let told = tell(&scenario, &found).unwrap();
+    let told = counterexample_of(&scenario, &found).unwrap();
     // The run needs the last rule that is off, so no result may call that unused.
     let caveats = search_caveats(search.space(), &search.space().evidence());
     let last_off = header.lines().filter_map(|line| line.strip_prefix("without ")).next_back();
@@ -88,7 +88,7 @@ fn free_steps(actions: &[Action]) -> usize {
 fn rules_off_in_scenarios() -> BTreeSet<(&'static str, &'static str)> {
     let mut rules = BTreeSet::new();
     for preset in presets::all() {
-        let protocol = text::parse(preset.text).unwrap().sheet().id;
+        let protocol = text::parse(preset.text).unwrap().descriptor().id;
         let lines = preset.text.lines().filter_map(|line| line.strip_prefix("without "));
         rules.extend(lines.flat_map(str::split_whitespace).map(|rule| (protocol, rule)));
     }
@@ -145,11 +145,11 @@ fn the_table_has_every_rule_once() {
     // The first line of a scenario also names its example.
     let by_source: BTreeSet<_> = hunts.iter().map(|it| (it.text.lines().next(), it.rule)).collect();
     assert_eq!(by_source.len(), hunts.len(), "no rule twice");
-    // Each shipped text has a sheet of its own, and a scenario.
+    // Each shipped text has a descriptor of its own, and a scenario.
     let shipped =
-        presets::all().into_iter().map(|preset| text::parse(preset.text).unwrap().sheet());
-    let rules: BTreeSet<_> = (REGISTRY.iter().map(|entry| entry.sheet()).chain(shipped))
-        .flat_map(|sheet| sheet.rules.iter().map(|rule| (sheet.id, rule.id)))
+        presets::all().into_iter().map(|preset| text::parse(preset.text).unwrap().descriptor());
+    let rules: BTreeSet<_> = (REGISTRY.iter().map(|entry| entry.descriptor()).chain(shipped))
+        .flat_map(|descriptor| descriptor.rules.iter().map(|rule| (descriptor.id, rule.id)))
         .collect();
     let unmatched = Vec::from_iter(distinct.symmetric_difference(&rules));
     assert!(
@@ -162,14 +162,14 @@ fn the_table_has_every_rule_once() {
 fn every_line_can_be_asked_for() {
     for hunt in hunts().unwrap() {
         let scenario = searchable(&text::parse(&hunt.text).unwrap());
-        let sheet = scenario.sheet();
+        let descriptor = scenario.descriptor();
         let request = Request::parse(&scenario, &hunt.request())
             .unwrap_or_else(|error| panic!("{} {}: {error}", hunt.protocol, hunt.rule));
         let Some(property) = hunt.property else {
             assert!(!request.plan.goal.is_empty(), "{} without {}", hunt.protocol, hunt.rule);
             continue;
         };
-        let is_invariant = sheet.invariants.iter().any(|invariant| invariant.id == property);
+        let is_invariant = descriptor.invariants.iter().any(|invariant| invariant.id == property);
         assert!(is_invariant || Properties::words().any(|word| word == property), "{property}");
     }
 }

@@ -1,7 +1,7 @@
 //! The search as an adversary: it plays a liar, or puts a decision off.
 
-use consensus_playground::internals::explore::Progress;
-use consensus_playground::internals::scenario::presets;
+use consensus_playground::explore::Progress;
+use consensus_playground::scenario::presets;
 
 use crate::explore::hunts::find;
 

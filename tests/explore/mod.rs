@@ -1,6 +1,5 @@
 //! Searches: their counts and ways, the runs they find, and that what they leave out changes nothing.
 
-mod against;
 mod bounds;
 mod chain;
 mod copies;

@@ -1,15 +1,15 @@
 //! The ways to search: each finds what it claims to find, sees what it claims to see, and its runs replay;
 //! and the properties that a search can demand beyond invariants.
 
-use consensus_playground::internals::explore::spec::{ModelSpace, TwoPhaseCommitModel};
-use consensus_playground::internals::explore::{
+use consensus_playground::explore::spec::{ModelSpace, TwoPhaseCommitModel};
+use consensus_playground::explore::{
     ANSWERED, CONVERGED, Finding, Limits, Progress, Request, Search, Space, Strategy, UNREPAIRED,
-    Way, Worlds, begin, open, run_of, searchable, tell, worlds_after,
+    Way, Worlds, begin, counterexample_of, open, run_of, searchable, worlds_after,
 };
-use consensus_playground::internals::model::action::ActionKind;
-use consensus_playground::internals::model::budget::{Budget, BudgetedEvent};
-use consensus_playground::internals::scenario::{Scenario, link, text, transcript};
-use consensus_playground::internals::timeline::Timeline;
+use consensus_playground::model::action::ActionKind;
+use consensus_playground::model::budget::{Budget, BudgetedEvent};
+use consensus_playground::scenario::{Scenario, link, text, transcript};
+use consensus_playground::timeline::Timeline;
 
 fn scenario(header: &str) -> Scenario {
     searchable(&text::parse(header).unwrap_or_else(|error| panic!("{error} in\n{header}")))
@@ -43,7 +43,7 @@ fn property(search: &dyn Search<Worlds>) -> Option<&str> {
 /// The length of the run; it replays as text and as a link, with what was found expected at its end.
 fn replayed(header: &str, search: &dyn Search<Worlds>) -> usize {
     let found = run_of(search).unwrap().unwrap();
-    let told = tell(&scenario(header), &found).unwrap();
+    let told = counterexample_of(&scenario(header), &found).unwrap();
     let read = text::parse(&told.text).unwrap();
     assert_eq!(transcript::report(&read).failures, Vec::<String>::new(), "{}", told.text);
     let opened = link::decode(&told.link).unwrap();
@@ -220,7 +220,7 @@ fn a_scenario_says_its_budget_and_what_is_found_keeps_it() {
     assert_eq!(exploration.advance(10_000), Progress::Found);
     assert_eq!(exploration.view().budget, "operations=1,crashes=1");
     let run = exploration.run().unwrap().unwrap();
-    let told = tell(exploration.scenario(), &run).unwrap();
+    let told = counterexample_of(exploration.scenario(), &run).unwrap();
     assert!(told.text.contains("\nbudget operations 1 crashes 1\n"), "{}", told.text);
     let budget = link::decode(&told.link).unwrap().scenario.budget.unwrap();
     assert_eq!((budget.of(BudgetedEvent::Operation), budget.of(BudgetedEvent::Crash)), (1, 1));
@@ -282,7 +282,7 @@ fn data_that_stays_apart_is_told_key_by_key() {
     assert_eq!(property(&*search), Some(CONVERGED));
     replayed(header, &*search);
     let found = run_of(&*search).unwrap().unwrap();
-    let told = tell(&scenario(header), &found).unwrap();
+    let told = counterexample_of(&scenario(header), &found).unwrap();
     assert!(
         told.text.ends_with("expect n1 value x 1\nexpect n3 value x absent\n"),
         "{}",

@@ -2,7 +2,7 @@
 //! against the counts of TLC that its author reports for `pbft_control_f0.cfg`: four honest nodes, two
 //! values, one place of the log. Every node sees every message as soon as it is sent.
 
-use consensus_playground::internals::explore::spec::{Model, Packed};
+use consensus_playground::explore::spec::{Model, Packed};
 
 use crate::explore::counts::count;
 

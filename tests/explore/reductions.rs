@@ -3,11 +3,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use consensus_playground::internals::explore::{
+use consensus_playground::explore::{
     Breadth, Counts, Finding, Limits, Move, Plan, Progress, Request, Search, SearchState, Space,
     Worlds, searchable, worlds_after,
 };
-use consensus_playground::internals::scenario::{Scenario, text};
+use consensus_playground::scenario::{Scenario, text};
 use stdx::stable_hash::scramble;
 
 fn scenario(header: &str) -> Scenario {
@@ -83,7 +83,7 @@ const ALIKE: &[(&str, &[&[u8]])] = &[
 fn a_run_with_other_values_is_the_same_run() {
     let request = "budget operations=3,timers=3,crashes=1,retries=1,duplicates=1,holds=1,drops=1\n";
     for (header, swaps) in ALIKE {
-        let rules = (worlds(header, "").origin().sheet().rules.iter())
+        let rules = (worlds(header, "").origin().descriptor().rules.iter())
             .filter(|rule| !header.contains(rule.id))
             .map(|rule| format!("without {}\n", rule.id));
         for without in [String::new()].into_iter().chain(rules) {
@@ -196,8 +196,8 @@ fn one_state_of_each_class_of_values_is_looked_at() {
 #[test]
 fn the_same_is_found_with_it_on_and_off() {
     let tables = [
-        include_str!("../../src/explore/request/known_counterexamples.txt"),
-        include_str!("../../subjects/generated/counterexamples.txt"),
+        include_str!("../../src/generated/counterexamples.txt"),
+        include_str!("../../src/generated/python_counterexamples.txt"),
     ];
     let table = tables.map(|table| table.split("== larger").next().unwrap()).concat();
     let mut hunts = 0;

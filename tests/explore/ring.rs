@@ -1,7 +1,7 @@
 //! The election in a ring as Stephan Merz specifies it (`chang_roberts` in the repository tlaplus/Examples),
 //! against the counts of TLC in that folder's manifest. There the smallest number wins.
 
-use consensus_playground::internals::explore::spec::{Model, Packed};
+use consensus_playground::explore::spec::{Model, Packed};
 
 use crate::explore::counts::count;
 

@@ -1,6 +1,6 @@
 //! Actions with the input `everyone`.
 
-use consensus_playground::internals::scenario::{text, transcript};
+use consensus_playground::scenario::{text, transcript};
 
 use super::designs::{search, verdicts};
 

@@ -1,13 +1,13 @@
 //! Explorations as the page drives them: in slices, from any moment of a run, and told as a scenario
 //! that goes on from that moment.
 
-use consensus_playground::internals::explore::{
-    Exploration, Progress, Story, after, open, options, tell,
+use consensus_playground::explore::{
+    Counterexample, Exploration, Progress, after, counterexample_of, open, options,
 };
-use consensus_playground::internals::model::action::ActionKind;
-use consensus_playground::internals::model::ids::NodeId;
-use consensus_playground::internals::scenario::{Scenario, link, text, transcript};
-use consensus_playground::internals::timeline::{BranchId, Moment, Timeline};
+use consensus_playground::model::action::ActionKind;
+use consensus_playground::model::ids::NodeId;
+use consensus_playground::scenario::{Scenario, link, text, transcript};
+use consensus_playground::timeline::{BranchId, Moment, Timeline};
 
 fn scenario(source: &str) -> Scenario {
     text::parse(source).unwrap_or_else(|error| panic!("{error} in\n{source}"))
@@ -20,15 +20,15 @@ fn searched(scenario: &Scenario, request: &str) -> Box<dyn Exploration> {
 }
 
 /// A finding, told, and proved by replaying text and link.
-fn story(exploration: &dyn Exploration) -> Story {
+fn counterexample(exploration: &dyn Exploration) -> Counterexample {
     let run = exploration.run().unwrap().expect("something was found");
-    let story = tell(exploration.scenario(), &run).unwrap();
-    let read = text::parse(&story.text).unwrap();
-    assert_eq!(transcript::report(&read).failures, Vec::<String>::new(), "{}", story.text);
-    let opened = link::decode(&story.link).unwrap();
+    let counterexample = counterexample_of(exploration.scenario(), &run).unwrap();
+    let read = text::parse(&counterexample.text).unwrap();
+    assert_eq!(transcript::report(&read).failures, Vec::<String>::new(), "{}", counterexample.text);
+    let opened = link::decode(&counterexample.link).unwrap();
     let timeline = Timeline::open(opened.scenario).unwrap();
     assert_eq!(timeline.divergence(&opened.recorded.unwrap()), None);
-    story
+    counterexample
 }
 
 const RAFT: &str = "protocol raft\nnodes 3\nclients 1\n";
@@ -39,7 +39,7 @@ fn a_search_goes_on_from_a_moment_of_a_run() {
     let mut timeline = Timeline::open(scenario(RAFT)).unwrap();
     timeline.run_until(400);
     let off = ActionKind::SetRule {
-        rule: timeline.scenario().sheet().rule("commit-needs-majority").unwrap(),
+        rule: timeline.scenario().descriptor().rule("commit-needs-majority").unwrap(),
         on: false,
     };
     let now_ms = timeline.world().now_ms();
@@ -53,11 +53,11 @@ fn a_search_goes_on_from_a_moment_of_a_run() {
     assert_eq!((view.progress, view.property.as_deref()), ("found", Some("durable-committed")));
     assert_eq!(view.budget, "operations=1,crashes=1");
     assert!(view.distinct > 0 && view.generated >= view.distinct && view.table_bytes > 0);
-    let story = story(&*exploration);
-    assert!((1..6).contains(&story.lines.len()), "{:?}", story.lines);
+    let counterexample = counterexample(&*exploration);
+    assert!((1..6).contains(&counterexample.lines.len()), "{:?}", counterexample.lines);
     // The run up to here, and behind it what was found.
-    let told = Timeline::open(story.scenario.clone()).unwrap();
-    let begun = told.length(BranchId(0)) - story.lines.len() as u64;
+    let told = Timeline::open(counterexample.scenario.clone()).unwrap();
+    let begun = told.length(BranchId(0)) - counterexample.lines.len() as u64;
     assert_eq!(begun, here.index);
     let there = Moment { branch: BranchId(0), index: begun };
     assert_eq!(told.world_at(there.branch, begun).fingerprint(), timeline.world().fingerprint());

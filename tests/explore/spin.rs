@@ -1,18 +1,18 @@
-//! Our verdicts and counts are those of Spin, on the models in `benches/spin/`.
+//! Our verdicts and counts are those of Spin, on the models in `tests/benches/spin/`.
 
 use consensus_playground::api::{Run, SearchResult};
 
 fn search(model: &str, header: &str) -> SearchResult {
     let read = |path| std::fs::read_to_string(format!("{}/{path}.py", env!("CARGO_MANIFEST_DIR")));
-    let shipped = |_| read(format!("subjects/{}/model", model.replace('_', "-")));
-    let source = read(format!("benches/spin/{model}")).or_else(shipped).unwrap();
+    let shipped = |_| read(format!("content/subjects/{}/model", model.replace('_', "-")));
+    let source = read(format!("tests/benches/spin/{model}")).or_else(shipped).unwrap();
     let run = Run::parse(&format!("protocol written\n{header}\nprogram\n{source}")).unwrap();
     run.explore().finish().unwrap()
 }
 
 #[test]
 fn liveness_holds_where_spin_says_so() {
-    let rows = include_str!("../../benches/spin/verdicts.txt").lines();
+    let rows = include_str!("../benches/spin/verdicts.txt").lines();
     for row in rows.filter(|row| !row.starts_with('#')) {
         let words: Vec<&str> = row.split_whitespace().collect();
         let [model, rule, with, without] = words[..] else { panic!("{row}") };

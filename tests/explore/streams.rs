@@ -1,8 +1,8 @@
 //! `cluster(ordered="stream")`: a link loses only a suffix.
 
-use consensus_playground::internals::experiments::sweep::sweep_seed_of;
-use consensus_playground::internals::scenario::{Scenario, text, transcript};
-use consensus_playground::internals::timeline::Timeline;
+use consensus_playground::experiments::sweep::sweep_seed_of;
+use consensus_playground::scenario::{Scenario, text, transcript};
+use consensus_playground::timeline::Timeline;
 
 use crate::explore::designs::{search, verdicts};
 

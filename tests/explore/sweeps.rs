@@ -1,14 +1,14 @@
 //! Sweeps of designs: swarm walks, the declared budget and fairness.
 
-use consensus_playground::internals::experiments::sweep::{self, Sweep, SweepRun, sweep_seed_of};
-use consensus_playground::internals::scenario::link::{self, Link};
-use consensus_playground::internals::timeline::Timeline;
-use consensus_playground::internals::why::violated_property;
+use consensus_playground::experiments::sweep::{self, Sweep, SweepRun, sweep_seed_of};
+use consensus_playground::scenario::link::{self, Link};
+use consensus_playground::timeline::Timeline;
+use consensus_playground::why::violated_property;
 
-use crate::common::analyses::written;
+use crate::common::analyses::python;
 
 fn failures(header: &str, source: &str, seeds: u64) -> Vec<SweepRun> {
-    let scenario = written(header, source);
+    let scenario = python(header, source);
     let off = sweep::rules_off(&scenario);
     let mut sweep = Sweep::new(&scenario, &off);
     (1..=seeds).map(|seed| sweep.run(seed).unwrap()).filter(|run| run.failure.is_some()).collect()
@@ -34,7 +34,7 @@ fn walks_find_a_very_late_message_and_judge_dead_ends() {
         );
         assert!(failures("", &source, 3).is_empty());
         let run = failures("without remember", &source, 3).pop().expect(function);
-        let design = written("without remember", &source);
+        let design = python("without remember", &source);
         let alone = sweep_seed_of(&design, run.seed, &sweep::rules_off(&design)).unwrap();
         assert_eq!(alone.scenario, run.scenario);
         let link = link::encode(&Link { scenario: run.scenario.unwrap(), recorded: None });

@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use consensus_playground::internals::explore::{Request, Space, Worlds};
-use consensus_playground::internals::scenario::text;
-use consensus_playground::internals::timeline::{BranchId, Timeline};
+use consensus_playground::explore::{Request, Space, Worlds};
+use consensus_playground::scenario::text;
+use consensus_playground::timeline::{BranchId, Timeline};
 use stdx::stable_hash::hash_of;
 
 use super::designs::search;
 
-const LOGLESS: &str = include_str!("../../benches/designs/symmetric.py");
+const LOGLESS: &str = include_str!("../benches/designs/symmetric.py");
 
 #[test]
 fn four_nodes_have_a_tenth_of_the_states() {

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use consensus_playground::internals::explore::{
-    Breadth, Finding, Limits, Plan, Progress, Request, Space, Worlds, run_of, searchable, tell,
-    worlds_after,
+use consensus_playground::explore::{
+    Breadth, Finding, Limits, Plan, Progress, Request, Space, Worlds, counterexample_of, run_of,
+    searchable, worlds_after,
 };
-use consensus_playground::internals::scenario::{Scenario, text, transcript};
+use consensus_playground::scenario::{Scenario, text, transcript};
 
 const RAFT: &str = "protocol raft\nnodes 3\nclients 1\nwithout pre-vote leader-stickiness\n";
 
@@ -39,7 +39,7 @@ fn figure_8_is_found_from_nothing_in_eighteen_actions() {
     let Finding::Violation { property, .. } = &run.finding else { panic!("no goal was set") };
     assert_eq!((property.as_str(), run.actions.len()), ("leader-completeness", 18));
     assert!(search.counts().distinct < 60_000, "{:?}", search.counts());
-    let told = tell(&scenario, &run).unwrap();
+    let told = counterexample_of(&scenario, &run).unwrap();
     let replayed = text::parse(&told.text).unwrap();
     assert_eq!(transcript::report(&replayed).failures, Vec::<String>::new(), "{}", told.text);
 }
@@ -58,7 +58,7 @@ fn a_rule_that_is_off_at_one_server_is_missed() {
         for request in ["budget timers=2\n", "budget timers=2\nno symmetry\n"] {
             let run = run_of(&search(&scenario, request)).unwrap().expect("something is found");
             assert_eq!(run.actions.len(), 6, "{node} {request}");
-            let told = text::parse(&tell(&scenario, &run).unwrap().text).unwrap();
+            let told = text::parse(&counterexample_of(&scenario, &run).unwrap().text).unwrap();
             assert_eq!(transcript::report(&told).failures, Vec::<String>::new(), "{node}");
         }
     }

@@ -1,13 +1,13 @@
 //! If a random run of a generated design violates a property, a search passes only together with a declared
 //! bound that this run exceeds.
 
-use consensus_playground::internals::experiments::sweep::sweep_seed_of;
-use consensus_playground::internals::model::action::ActionKind;
-use consensus_playground::internals::scenario::Scenario;
-use consensus_playground::internals::timeline::{BranchId, Timeline};
+use consensus_playground::experiments::sweep::sweep_seed_of;
+use consensus_playground::model::action::ActionKind;
+use consensus_playground::scenario::Scenario;
+use consensus_playground::timeline::{BranchId, Timeline};
 use stdx::conclusion::Conclusion;
 
-use crate::common::analyses::written;
+use crate::common::analyses::python;
 use crate::common::templates::generate;
 use crate::common::tier::sample;
 use crate::explore::designs::search;
@@ -40,7 +40,7 @@ fn count(run: &Scenario, kind: &str) -> usize {
     let (timeline, mut now_ms) = (Timeline::open(run.clone()).unwrap(), 0);
     let actions = (0..).map_while(|index| timeline.action(BranchId(0), index));
     let is_of_kind = |action: &&_| {
-        let consensus_playground::internals::model::action::Action { kind: own, at_ms } = action;
+        let consensus_playground::model::action::Action { kind: own, at_ms } = action;
         match (kind, own) {
             ("waits", _) => std::mem::replace(&mut now_ms, *at_ms) < *at_ms,
             ("commands", _) => matches!(own, ActionKind::PlainCommand { .. }),
@@ -79,7 +79,7 @@ fn a_pass_names_a_bound_that_each_failing_run_exceeds() {
                 refuted += usize::from(conclusion.is_violated());
                 continue;
             }
-            let design = written("", &source);
+            let design = python("", &source);
             let mut failing =
                 (1..=2).filter_map(|it| sweep_seed_of(&design, it, &[]).unwrap().scenario);
             let Some(run) = failing.next() else {

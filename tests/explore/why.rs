@@ -1,12 +1,12 @@
 //! Explanations of violations, on protocols whose right answer is known from their construction.
 
-use consensus_playground::internals::experiments::sweep::sweep_seed_of;
-use consensus_playground::internals::scenario::{Scenario, presets, text};
-use consensus_playground::internals::timeline::{BranchId, Timeline};
-use consensus_playground::internals::why::{Analysis, Options, RunReport, picture};
-use consensus_playground::internals::world::World;
+use consensus_playground::experiments::sweep::sweep_seed_of;
+use consensus_playground::scenario::{Scenario, presets, text};
+use consensus_playground::timeline::{BranchId, Timeline};
+use consensus_playground::why::{Analysis, Options, RunReport, picture};
+use consensus_playground::world::World;
 
-use crate::common::analyses::{analysed, begun, given, written};
+use crate::common::analyses::{analysed, begun, given, python};
 
 fn preset(name: &str) -> Scenario {
     text::parse(presets::find(name).unwrap().text).unwrap()
@@ -43,7 +43,7 @@ fn planted(cause: u32, symptom: u32) -> Scenario {
          def always_sound(nodes):\n    return not (nodes[0].is_bad and nodes[0].count == {symptom})\n"
     );
     let runs =
-        (1..200).map(|seed| written(&format!("nodes 1\nseed {seed}\nstep {symptom}"), &source));
+        (1..200).map(|seed| python(&format!("nodes 1\nseed {seed}\nstep {symptom}"), &source));
     { runs }.find(|run| !end_of(run).violations().is_empty()).unwrap()
 }
 
@@ -72,8 +72,7 @@ fn two_coins_give_a_quarter_a_half_and_all() {
              def always_tails(nodes):\n    return nodes[0].heads < 2\n"
         );
         let steps = "choose n1 1\naction n1 toss\n".repeat(2);
-        let analysis =
-            analysed(&written(&format!("nodes 1\npace by-hand\n{steps}"), &source), 2000);
+        let analysis = analysed(&python(&format!("nodes 1\npace by-hand\n{steps}"), &source), 2000);
         assert_shares(&given(&analysis), 0, &[0.25, 0.25, 0.5, 0.5, 1.0]);
         assert!(analysis.events(0).steps.iter().all(|event| event.is_cause));
     }
@@ -84,7 +83,7 @@ fn a_near_miss_is_not_the_turning_point() {
     let source = "memory(armed=False)\ndef command_arm():\n    my.armed = not my.armed\n\
         def action_blow():\n    assert not my.armed\n";
     let steps = format!("nodes 1\npace by-hand\n{}action n1 blow", "command n1 arm\n".repeat(3));
-    let run = given(&analysed(&written(&steps, source), 20));
+    let run = given(&analysed(&python(&steps, source), 20));
     assert_shares(&run, 0, &[0.0, 1.0, 0.0, 1.0]);
     assert_eq!(Vec::from_iter(run.jumps.iter().map(|jump| jump.step)), [3]);
 }
@@ -133,7 +132,7 @@ fn the_causal_past_has_both_sides_of_a_conflict_and_no_bystander() {
         def always_one(nodes):\n    return len([n for n in nodes if n.leads]) < 2\n";
     let steps =
         "nodes 3\npace by-hand\naction n1 lead\naction n1 nap\naction n3 nap\naction n2 lead";
-    let analysis = analysed(&written(steps, source), 4);
+    let analysis = analysed(&python(steps, source), 4);
     let causes = analysis.events(0).steps.iter().map(|event| event.is_cause);
     assert_eq!(Vec::from_iter(causes), [true, false, false, true]);
 }
@@ -146,7 +145,7 @@ fn a_search_finds_a_shorter_way_than_the_run_took() {
         def always_sound(nodes):\n    return not any(n.is_bad for n in nodes)\n";
     let steps =
         format!("nodes 1\npace by-hand\n{}crash n1\nrestart n1", "action n1 walk\n".repeat(6));
-    let run = given(&analysed(&written(&steps, source), 16));
+    let run = given(&analysed(&python(&steps, source), 16));
     assert!(run.is_rare && run.distances.iter().all(|it| it.is_exact));
     assert_eq!(
         Vec::from_iter(run.distances.iter().map(|it| it.steps)),
@@ -177,7 +176,7 @@ fn a_sweep_failure_is_reduced_to_a_short_run_that_fails_in_the_same_way() {
         ("gossip", "anti-entropy-backs-up", 1, "liveness"),
     ] {
         let empty = text::parse(&format!("protocol {protocol}")).unwrap();
-        let off = [empty.sheet().rule(rule).unwrap()];
+        let off = [empty.descriptor().rule(rule).unwrap()];
         let analysis = analysed(&sweep_seed_of(&empty, seed, &off).unwrap().scenario.unwrap(), 2);
         let report = analysis.report();
         let [reduced, whole] = &report.runs[..] else { panic!("{protocol}: {report:?}") };
@@ -204,13 +203,13 @@ fn reductions_and_futures_keep_the_order_of_a_link() {
         def always_below(nodes):\n    return nodes[1].last < 5\n";
     let shortest = |network: &str| {
         let header = format!("pace by-hand\n{network}\n{}", "deliver n1->n2 Item\n".repeat(5));
-        analysed(&written(&header, source), 2).report().shortest
+        analysed(&python(&header, source), 2).report().shortest
     };
     assert_eq!((shortest("network ordered"), shortest("")), (5, 1));
     let source =
         source.replace("my.last = number", "my.last = number if number == my.last + 1 else -9");
     let header = format!("pace by-hand\nnetwork ordered\n{}", "deliver n1->n2 Item\n".repeat(5));
-    assert_eq!(given(&analysed(&written(&header, &source), 20)).no_escape_from, Some(0));
+    assert_eq!(given(&analysed(&python(&header, &source), 20)).no_escape_from, Some(0));
 }
 
 #[test]
@@ -220,7 +219,7 @@ fn a_loop_is_traced_to_the_step_after_which_no_future_recovers() {
         def eventually_done(nodes):\n    return nodes[0].state == 'done'\n";
     let steps = "nodes 1\npace by-hand\naction n1 flip\nchoose n1 0\naction n1 end\nloop\n\
         action n1 flip\naction n1 flip";
-    let analysis = analysed(&written(steps, source), 40);
+    let analysis = analysed(&python(steps, source), 40);
     assert_eq!((&*analysis.report().property, largest_jump(&given(&analysis))), ("liveness", 3));
     assert!(end_of(analysis.scenario(0)).awaited().is_some());
     assert_eq!(
@@ -236,7 +235,7 @@ fn a_stale_read_is_a_violation_at_its_answer() {
         def client_get(client, key):\n    reply(client, my.data.get(key))\n";
     let steps = "nodes 2\npace by-hand\ninvoke A put x 1 to n1\nsettle\ninvoke A get x to n2\nsettle\n\
         invoke A get x to n1\nsettle\nexpect history not linearizable";
-    let analysis = analysed(&written(steps, source), 40);
+    let analysis = analysed(&python(steps, source), 40);
     let run = given(&analysis);
     assert_eq!(
         (&*analysis.report().property, run.length, largest_jump(&run)),
@@ -246,8 +245,7 @@ fn a_stale_read_is_a_violation_at_its_answer() {
 
 #[test]
 fn a_violation_of_the_first_state_has_no_jump_and_no_escape() {
-    let analysis =
-        analysed(&written("nodes 1", "def always_never(nodes):\n    return False\n"), 20);
+    let analysis = analysed(&python("nodes 1", "def always_never(nodes):\n    return False\n"), 20);
     let run = given(&analysis);
     assert_eq!((run.length, run.jumps.len(), analysis.escape(0, 1)), (0, 0, None));
 }
@@ -279,8 +277,8 @@ fn a_sweep_that_ends_in_a_deadlock_names_the_rule_that_was_missed_at_the_start()
         def timeout_again():\n    broadcast(Job())\n    set_timer('again', 50)\n\
         def on_Job(sender):\n    my.done = True\n\
         def eventually_done(nodes):\n    return all(n.done for n in nodes)\n";
-    let empty = written("", source);
-    let off = [empty.sheet().rule("repeat").unwrap()];
+    let empty = python("", source);
+    let off = [empty.descriptor().rule("repeat").unwrap()];
     let failing = (1..99).find_map(|seed| sweep_seed_of(&empty, seed, &off).unwrap().scenario);
     let analysis = analysed(&failing.unwrap(), 20);
     let run = &analysis.report().runs[0];
@@ -297,7 +295,7 @@ fn a_rule_is_blamed_only_if_a_replay_with_it_avoids_the_violation() {
     let blamed = |last: &str| {
         let steps =
             format!("nodes 1\npace by-hand\nwithout quiet cap\ncommand n1 add\ncommand n1 {last}");
-        let analysis = analysed(&written(&steps, source), 20);
+        let analysis = analysed(&python(&steps, source), 20);
         (
             analysis.report().runs.remove(0).remedy.map(|it| (it.rule, it.step)),
             given(&analysis).summary,
@@ -316,7 +314,7 @@ fn another_assertion_is_another_violation() {
     let source = "memory(armed=False)\ndef command_arm():\n    my.armed = True\n\
         def action_blow():\n    assert my.armed\n    assert not my.armed\n";
     let analysis =
-        analysed(&written("nodes 1\npace by-hand\ncommand n1 arm\naction n1 blow", source), 20);
+        analysed(&python("nodes 1\npace by-hand\ncommand n1 arm\naction n1 blow", source), 20);
     assert_eq!(analysis.report().shortest, 2);
     assert_shares(&given(&analysis), 0, &[0.0, 1.0]);
 }
@@ -329,7 +327,7 @@ const LONG_TIMER: &str = "cluster(nodes=2)\nbudget(drops=1)\nmemory(done=False)\
 
 #[test]
 fn heartbeats_before_a_long_timer_are_neither_a_stall_nor_its_cause() {
-    let analysis = analysed(&written("run 4000\ndrop n1->n2 Job\nrun 10000", LONG_TIMER), 1);
+    let analysis = analysed(&python("run 4000\ndrop n1->n2 Job\nrun 10000", LONG_TIMER), 1);
     let (run, steps) = (given(&analysis), &analysis.events(1).steps);
     assert_eq!(run.curve[0].failed, 0);
     let lost = steps.iter().position(|it| it.text.as_str().ends_with("is dropped")).unwrap();
@@ -343,7 +341,7 @@ fn heartbeats_before_a_long_timer_are_neither_a_stall_nor_its_cause() {
 #[test]
 fn a_run_that_ends_before_its_timer_has_not_stalled() {
     let source = LONG_TIMER.replace("4000", "15000").replace("'beat', 5", "'beat', 500");
-    let analysis = |steps| Analysis::new(&written(steps, &source), None, Options::default());
+    let analysis = |steps| Analysis::new(&python(steps, &source), None, Options::default());
     assert!(analysis("run 12000").err().unwrap().as_str().contains("has no violation"));
     assert!(analysis("run 15000\ndrop n1->n2 Job\nrun 1000").is_ok());
 }
@@ -353,7 +351,7 @@ fn an_escape_by_another_choice_says_so() {
     let source = "memory(bad=False)\ndef on_start():\n    send(0, Toss())\n\
         def on_Toss(sender):\n    my.bad = choose([0, 1, 2, 3]) == 0\n\
         def always_good(nodes):\n    return not nodes[0].bad\n";
-    let scenario = written("nodes 1\npace by-hand\nchoose n1 0\ndeliver n1->n1 Toss", source);
+    let scenario = python("nodes 1\npace by-hand\nchoose n1 0\ndeliver n1->n1 Toss", source);
     let summary = analysed(&scenario, 20).escape(0, 2).unwrap().summary;
     assert!(summary.as_str().starts_with("In place of step 2, n1 receives"), "{summary}");
     assert!(Analysis::new(&scenario, Some("always_good"), Options::default()).is_ok());
@@ -366,7 +364,7 @@ fn a_liveness_property_that_is_true_now_may_still_fail_later() {
         def on_Answer(sender):\n    my.state = choose(['waiting', 'served'])\n\
         def eventually_served(nodes):\n    return nodes[0].state != 'waiting'\n";
     let steps = "nodes 1\npace by-hand\naction n1 want\nchoose n1 0\ndeliver n1->n1 Answer\nloop";
-    let analysis = analysed(&written(steps, source), 400);
+    let analysis = analysed(&python(steps, source), 400);
     assert_shares(&given(&analysis), 0, &[0.5, 0.5, 0.5, 1.0]);
     assert_eq!(analysis.events(0).steps[3].text, "nothing more has to happen");
 }

@@ -1,9 +1,9 @@
 //! Explanations of designs: early causes of late failures, and steps in the terms of the source code.
 
-use consensus_playground::internals::scenario::transcript;
-use consensus_playground::internals::why::picture;
+use consensus_playground::scenario::transcript;
+use consensus_playground::why::picture;
 
-use crate::common::analyses::{analysed, given, written};
+use crate::common::analyses::{analysed, given, python};
 
 /// The backup keeps the copy that arrives last. It takes over after three rounds, for one of several reasons.
 const BACKUP: &str = "cluster(nodes=['primary', 'backup', 'operator'])
@@ -36,7 +36,7 @@ fn an_early_cause_is_named_whatever_exposes_it() {
                 "pace by-hand\n{cause} n1->n2 Copy #2\ndeliver n1->n2 Copy\ndeliver n2->n3 Done\n\
                  {rounds}{trigger}"
             );
-            let run = given(&analysed(&written(&steps, BACKUP), 60));
+            let run = given(&analysed(&python(&steps, BACKUP), 60));
             assert_eq!(run.turning_step, Some(1), "{cause}, {trigger}: {run:?}");
             assert!(run.fault_model.as_str().contains("later faults"), "{run:?}");
         }
@@ -53,7 +53,7 @@ def action_work():
 def eventually_always_free(nodes): return not nodes[0].locked";
     let steps = format!("pace by-hand\nwithout unlock\n{}loop", "action n1 work\n".repeat(12));
     assert_eq!(
-        analysed(&written(&steps, source), 4).report().runs.remove(0).remedy.unwrap().step,
+        analysed(&python(&steps, source), 4).report().runs.remove(0).remedy.unwrap().step,
         Some(3)
     );
 }
@@ -63,7 +63,7 @@ fn futures_do_not_escape_by_an_action_that_need_not_happen() {
     let source = "cluster(nodes=1)\nfairness(submit='none')\nmemory(batch=0)
 def action_submit(): my.batch = (my.batch + 1) % 4
 def eventually_flushed(nodes): return nodes[0].batch == 0";
-    let run = given(&analysed(&written("pace by-hand\naction n1 submit\nloop", source), 20));
+    let run = given(&analysed(&python("pace by-hand\naction n1 submit\nloop", source), 20));
     assert_eq!((run.turning_step, run.no_escape_from), (Some(1), Some(1)));
 }
 
@@ -75,7 +75,7 @@ def action_add():
     ghost.count += 1
 def always_empty(): return ghost.count == 0";
     let steps = format!("pace by-hand\n{}action n1 add", "choose n1 1\n".repeat(4));
-    let analysis = analysed(&written(&steps, source), 4);
+    let analysis = analysed(&python(&steps, source), 4);
     let (run, events) = (given(&analysis), analysis.events(0));
     assert_eq!(events.steps[4].label, "stores “type: data, txn: 8”");
     assert!(run.reason.as_str().contains("ghost.count 1"), "{}", run.reason);
@@ -105,7 +105,7 @@ fn a_transcript_has_only_the_changed_part_of_a_value() {
                  cluster(nodes=1)\n{declaration}(s={value})\ndef action_go(): {}",
                 statement.replace('X', variable)
             );
-            let lines = transcript::report(&written("action n1 go", &source)).lines;
+            let lines = transcript::report(&python("action n1 go", &source)).lines;
             assert!(lines.iter().any(|it| it.trim() == format!("{owner}: {change}")), "{lines:#?}");
         }
     }

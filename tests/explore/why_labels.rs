@@ -1,8 +1,8 @@
 //! The words of a diagram: labels of steps and of messages, and the values in a reason.
 
-use consensus_playground::internals::scenario::{Scenario, presets, text};
+use consensus_playground::scenario::{Scenario, presets, text};
 
-use crate::common::analyses::{analysed, given, written};
+use crate::common::analyses::{analysed, given, python};
 
 /// The text and the label of each step.
 fn steps(scenario: &Scenario) -> Vec<(String, String)> {
@@ -11,7 +11,7 @@ fn steps(scenario: &Scenario) -> Vec<(String, String)> {
 }
 
 fn reason(header: &str, source: &str) -> String {
-    given(&analysed(&written(header, source), 1)).reason.to_string()
+    given(&analysed(&python(header, source), 1)).reason.to_string()
 }
 
 #[test]
@@ -48,14 +48,14 @@ const TWO_ROWS: &str =
 
 #[test]
 fn a_value_has_one_notation_as_a_field_and_as_a_part() {
-    let steps = steps(&written(TWO_ROWS, ROWS));
+    let steps = steps(&python(TWO_ROWS, ROWS));
     assert_eq!([&steps[0].1, &steps[1].1], ["trim = n2 · 4", "rows[1][1] = n2 · 4"]);
     assert!(steps[1].0.ends_with("(rows[1][1] none → n2 · 4)"), "{steps:?}");
 }
 
 #[test]
 fn an_abridged_message_shows_the_field_that_has_changed() {
-    let analysis = analysed(&written(TWO_ROWS, ROWS), 1);
+    let analysis = analysed(&python(TWO_ROWS, ROWS), 1);
     let labels = Vec::from_iter(analysis.events(0).messages.iter().map(|it| it.text.as_str()));
     assert_eq!(labels, ["Row: trim n2 · 4, …", "Row: trim n2 · 5, …"]);
 }
@@ -65,7 +65,7 @@ fn a_node_that_an_action_on_everyone_changes_has_a_label() {
     let source = "cluster(nodes=2)\nmemory(owner=None)
 def action_take(everyone): everyone[1].owner = 4
 def always_free(nodes): return nodes[1].owner is None";
-    let analysis = analysed(&written("pace by-hand\naction n1 take", source), 1);
+    let analysis = analysed(&python("pace by-hand\naction n1 take", source), 1);
     // The labels of other lanes are not public.
     let step = format!("{:?}", analysis.events(0).steps[0]);
     assert!(step.contains("(1, \"owner = 4\")"), "{step}");

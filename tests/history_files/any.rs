@@ -1,6 +1,6 @@
 //! Histories of every type of object, drawn.
 
-use consensus_playground::internals::model::operation::Text;
+use consensus_playground::model::operation::Text;
 use consistency::{Answer, Command, Contents, History, Object, Step};
 use proptest::prelude::*;
 

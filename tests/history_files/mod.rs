@@ -9,7 +9,7 @@ mod samples;
 use std::path::Path;
 
 use any::any_history;
-use consensus_playground::internals::model::operation::Text;
+use consensus_playground::model::operation::Text;
 use consistency::formats::{FORMATS, Format, Recorded, read, write};
 use consistency::report::judged;
 use consistency::{

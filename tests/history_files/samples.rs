@@ -1,7 +1,7 @@
 //! Long histories in the formats of Jepsen and porcupine, generated so that their verdicts are known.
 
 #[allow(dead_code)] // The benchmarks generate more kinds.
-#[path = "../../benches/history/mod.rs"]
+#[path = "../benches/history/mod.rs"]
 mod history;
 
 use consistency::Object;

@@ -2,16 +2,16 @@
 //! somebody's machine, nothing in the core that would make a replay differ, no protocol's name in
 //! the page, and every message of the core in both languages.
 
+mod layers;
 mod plurals;
 
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use consensus_playground::internals::protocols::REGISTRY;
+use consensus_playground::protocols::{PYTHON, REGISTRY};
 
-const FOLDERS: [&str; 9] =
-    ["src", "crates", "modules", "npm", "xtask", "www", "tests", "benches", "subjects"];
+const FOLDERS: [&str; 7] = ["src", "crates", "npm", "xtask", "www", "tests", "content/subjects"];
 const FILE_LINES_MAX: usize = 600;
 const RUST_COLUMNS_MAX: usize = 110;
 
@@ -41,7 +41,7 @@ fn sources() -> Vec<Source> {
             let path = entry.unwrap().path();
             let name = path.file_name().unwrap().to_string_lossy().into_owned();
             if path.is_dir() {
-                let is_generated = path.ends_with("subjects/generated");
+                let is_generated = path.ends_with("src/generated");
                 if name != "node_modules" && name != "target" && !is_generated {
                     folders.push(path);
                 }
@@ -172,8 +172,8 @@ fn only_the_door_knows_javascript() {
         |source| {
             source.is_below(&["src/", "crates/"])
                 && !source.is_below(&[
-                    "src/page/wasm.rs",
-                    "src/page/wasm/",
+                    "crates/web/src/wasm.rs",
+                    "crates/web/src/wasm/",
                     "crates/traces/src/wasm.rs",
                 ])
         },
@@ -189,11 +189,11 @@ fn only_the_door_knows_javascript() {
 #[test]
 fn the_core_has_nothing_that_makes_a_replay_differ() {
     const OUTSIDE: [&str; 7] = [
-        "src/page/wasm.rs",
-        "src/page/wasm/",
-        "src/cli/",
-        "src/main.rs",
+        "crates/web/src/wasm.rs",
+        "crates/web/src/wasm/",
+        "src/bin/cli/",
         "crates/cluster/",
+        "crates/modules/",
         "crates/programs/",
         "crates/traces/",
     ];
@@ -225,7 +225,9 @@ fn only_the_writer_creates_files_and_only_the_output_module_prints() {
         "println!",
         "eprintln!",
     ];
-    for source in sources().iter().filter(|it| it.is_below(&["src/cli/", "crates/programs/src/"])) {
+    for source in
+        sources().iter().filter(|it| it.is_below(&["src/bin/cli/", "crates/programs/src/"]))
+    {
         let product = source.text.split("mod tests {").next().unwrap();
         assert_eq!(first_of(product, &FORBIDDEN), None, "{}", source.path);
     }
@@ -256,7 +258,7 @@ fn names(text: &str, id: &str) -> bool {
 
 #[test]
 fn the_page_knows_no_protocol() {
-    let ids: Vec<&str> = REGISTRY.iter().map(|entry| entry.sheet().id).collect();
+    let ids: Vec<&str> = REGISTRY.iter().map(|entry| entry.descriptor().id).collect();
     let mut places = Vec::new();
     for source in
         sources().iter().filter(|source| source.is_below(&["www/"]) && source.ends(&[".js"]))
@@ -290,17 +292,14 @@ fn the_default_scenario_is_named_once_and_exists() {
             source.text.lines().flat_map(strings).map(str::to_owned).collect::<Vec<_>>()
         })
         .filter(|text| {
-            REGISTRY.iter().any(|entry| text.starts_with(&format!("{}/", entry.sheet().id)))
+            REGISTRY.iter().any(|entry| text.starts_with(&format!("{}/", entry.descriptor().id)))
         })
         .collect();
     assert_eq!(named.len(), 1, "{named:?}");
-    assert!(
-        consensus_playground::internals::scenario::presets::find(&named[0]).is_some(),
-        "{named:?}"
-    );
+    assert!(consensus_playground::scenario::presets::find(&named[0]).is_some(), "{named:?}");
 }
 
-/// The texts of a sheet that are for people; ids, kinds of message and operations are notation.
+/// The texts of a descriptor that are for people; ids, kinds of message and operations are notation.
 fn sentences(value: &serde_json::Value, into: &mut BTreeSet<String>) {
     const FOR_PEOPLE: [&str; 5] = ["title", "guarantee", "period", "text", "without"];
     match value {
@@ -319,12 +318,12 @@ fn sentences(value: &serde_json::Value, into: &mut BTreeSet<String>) {
     }
 }
 
-/// A table of words/zh/, with the entries of the one that it includes; null if there is none.
+/// A table of pkg/words/zh/, with the entries of the one that it includes; null if there is none.
 fn table(name: &str) -> serde_json::Value {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("words/zh/{name}.json"));
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("pkg/words/zh/{name}.json"));
     let Ok(text) = fs::read_to_string(path) else { return serde_json::Value::Null };
-    let mut own: serde_json::Value =
-        serde_json::from_str(&text).unwrap_or_else(|error| panic!("words/zh/{name}.json: {error}"));
+    let mut own: serde_json::Value = serde_json::from_str(&text)
+        .unwrap_or_else(|error| panic!("pkg/words/zh/{name}.json: {error}"));
     if let Some(base) = own["includes"].as_str().map(table) {
         for section in ["names", "words"] {
             let entries = base[section].as_object().unwrap().clone();
@@ -335,38 +334,38 @@ fn table(name: &str) -> serde_json::Value {
 }
 
 #[test]
-fn every_sheet_is_said_in_chinese() {
+fn every_descriptor_is_said_in_chinese() {
     let common = table("common");
     let mut missing = Vec::new();
     for entry in REGISTRY {
-        let (sheet, own) = (entry.sheet(), table(entry.sheet().id));
+        let (descriptor, own) = (entry.descriptor(), table(entry.descriptor().id));
         let is_there = |section: &str, key: &str| {
             [&own, &common].iter().any(|table| table[section].get(key).is_some())
         };
         let mut texts = BTreeSet::new();
-        sentences(&serde_json::to_value(sheet).unwrap(), &mut texts);
-        texts.extend(sheet.timers.iter().map(|timer| timer.name.to_owned()));
+        sentences(&serde_json::to_value(descriptor).unwrap(), &mut texts);
+        texts.extend(descriptor.timers.iter().map(|timer| timer.name.to_owned()));
         missing.extend(
             texts
                 .iter()
                 .filter(|text| !text.is_empty() && !is_there("words", text))
-                .map(|text| (sheet.id, text.clone())),
+                .map(|text| (descriptor.id, text.clone())),
         );
-        let ids = (sheet.invariants.iter().map(|invariant| invariant.id))
-            .chain(sheet.settings.iter().map(|setting| setting.id))
-            .chain(sheet.commands.iter().map(|command| command.name));
+        let ids = (descriptor.invariants.iter().map(|invariant| invariant.id))
+            .chain(descriptor.settings.iter().map(|setting| setting.id))
+            .chain(descriptor.commands.iter().map(|command| command.name));
         missing.extend(
             ids.filter(|id| !is_there("names", id))
-                .map(|id| (sheet.id, format!("the name of {id}"))),
+                .map(|id| (descriptor.id, format!("the name of {id}"))),
         );
     }
-    assert!(missing.is_empty(), "words/zh lacks {missing:#?}");
+    assert!(missing.is_empty(), "the Chinese tables lack {missing:#?}");
 }
 
 #[test]
 fn every_protocol_says_in_one_sentence_what_it_promises() {
     for entry in REGISTRY {
-        let (id, guarantee) = (entry.sheet().id, entry.sheet().guarantee);
+        let (id, guarantee) = (entry.descriptor().id, entry.descriptor().guarantee);
         assert!((30..200).contains(&guarantee.len()), "{id}: “{guarantee}”");
         assert!(guarantee.ends_with('.') && !guarantee.contains(". "), "{id}: “{guarantee}”");
     }
@@ -375,17 +374,16 @@ fn every_protocol_says_in_one_sentence_what_it_promises() {
 #[test]
 fn every_rule_is_named_by_a_scenario_or_a_test_of_its_own() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let mut text: String = consensus_playground::internals::scenario::presets::all()
-        .iter()
-        .map(|preset| preset.text)
-        .collect();
+    let mut text: String =
+        consensus_playground::scenario::presets::all().iter().map(|preset| preset.text).collect();
     for entry in REGISTRY {
-        let sheet = entry.sheet();
-        let own = root.join(format!("tests/protocols/{}.rs", sheet.id));
+        let descriptor = entry.descriptor();
+        let name = if descriptor.id == PYTHON { "python" } else { descriptor.id };
+        let own = root.join(format!("tests/protocols/{name}.rs"));
         text +=
             &fs::read_to_string(&own).unwrap_or_else(|_| panic!("there is no {}", own.display()));
-        for rule in sheet.rules {
-            assert!(has_word(&text, rule.id), "nothing shows {} {}", sheet.id, rule.id);
+        for rule in descriptor.rules {
+            assert!(has_word(&text, rule.id), "nothing shows {} {}", descriptor.id, rule.id);
         }
     }
 }
@@ -400,12 +398,12 @@ fn switches_off(text: &str, rule: &str) -> bool {
 
 #[test]
 fn what_a_rule_protects_is_shown_broken_without_it() {
-    let presets = consensus_playground::internals::scenario::presets::all();
+    let presets = consensus_playground::scenario::presets::all();
     let mut missing = Vec::new();
     for entry in REGISTRY {
-        let sheet = entry.sheet();
+        let descriptor = entry.descriptor();
         // A rule that protects no invariant is there for progress, which no invariant is about.
-        for rule in sheet.rules.iter().filter(|rule| !rule.protects.is_empty()) {
+        for rule in descriptor.rules.iter().filter(|rule| !rule.protects.is_empty()) {
             let breaks = |text: &str| {
                 let expected = |line: &str| {
                     let found = line.trim().strip_prefix("expect violated ");
@@ -413,9 +411,9 @@ fn what_a_rule_protects_is_shown_broken_without_it() {
                 };
                 switches_off(text, rule.id) && text.lines().any(expected)
             };
-            let is_own = |id: &str| id.split('/').next() == Some(sheet.id);
+            let is_own = |id: &str| id.split('/').next() == Some(descriptor.id);
             if !presets.iter().any(|preset| is_own(preset.id) && breaks(preset.text)) {
-                missing.push(format!("{} {}: {:?}", sheet.id, rule.id, rule.protects));
+                missing.push(format!("{} {}: {:?}", descriptor.id, rule.id, rule.protects));
             }
         }
     }
@@ -443,7 +441,7 @@ fn every_sentence_with_a_template_is_said_in_chinese() {
         ["src/sentence/", "src/situation/", "src/protocol/wording.rs", "src/protocols/wording.rs"];
     let of_readers = ["crates/consistency/src/formats/", "crates/tables/"];
     let of_modules = ["crates/sandbox/", "src/protocol/node_module.rs"];
-    let of_sql = ["crates/sql/", "src/page/session/sql/"];
+    let of_sql = ["crates/sql/", "crates/web/src/session/sql/"];
     let (mut missing, mut count) = (Vec::new(), 0);
     let is_core = |source: &&Source| {
         source.is_below(&[
@@ -453,11 +451,13 @@ fn every_sentence_with_a_template_is_said_in_chinese() {
             "crates/sandbox/",
             "crates/sql/src/",
             "crates/tables/",
+            "crates/web/",
         ])
     };
     for source in sources().iter().filter(is_core) {
         let protocol =
             source.path.strip_prefix("src/protocols/").and_then(|rest| rest.split('/').next());
+        let protocol = protocol.map(|folder| if folder == "python" { PYTHON } else { folder });
         let own = match protocol {
             _ if source.is_below(&of_sentences) => vec!["sentence"],
             Some(protocol) if source.path.ends_with("/wording.rs") => {
@@ -488,5 +488,5 @@ fn every_sentence_with_a_template_is_said_in_chinese() {
         }
     }
     assert!(count > 400, "{count} sentences");
-    assert!(missing.is_empty(), "words/zh lacks\n{}", missing.join("\n"));
+    assert!(missing.is_empty(), "the Chinese tables lack\n{}", missing.join("\n"));
 }

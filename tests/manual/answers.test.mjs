@@ -19,7 +19,7 @@ after(() => rmSync(folder, { recursive: true }));
 
 /** Checks an answer after one edit of one of its files. */
 async function checkEdited(file, from, to) {
-  cpSync("answers", folder, { recursive: true });
+  cpSync("content/answers", folder, { recursive: true });
   const text = read(join(folder, file));
   assert.notEqual(text.replace(from, to), text, `${from} is not in ${file}`);
   writeFileSync(join(folder, file), text.replace(from, to));
@@ -39,7 +39,7 @@ test("a page names no build, its links exist, and it has at most 40 KB with its 
     assert.doesNotMatch(html, /\?v=|\.[\da-f]{8}\.\w+"|\.wasm|undefined|\*\*/, name);
     const links = [...html.matchAll(/(?:href|src|srcset|data-run)="(?!https?:)([^"?#]+)/g)].map(([, link]) => link);
     for (const link of links) assert.ok(existsSync(join("q", link)), `${name}: ${link}`);
-    const fetched = [name, "page.css", "page.js", ...links.filter((link) => /-wide\./.test(link))];
+    const fetched = [name, "page.css", "page.js", ...[...html.matchAll(/<img src="([^"]+)/g)].map(([, link]) => link)];
     const bytes = fetched.reduce((all, file) => all + gzipSync(read(`q/${file}`)).length, 0);
     assert.ok(bytes <= 40_000, `${name}: ${bytes} bytes`);
   }

@@ -21,7 +21,7 @@ const filesBelow = (folder, name = /./) =>
     .map((path) => join(folder, path))
     .filter((path) => name.test(path) && statSync(path).isFile())
     .sort();
-const SOURCES = ["benches", "crates", "docs", "examples", "modules", "npm", "src", "tests", "www", "xtask"];
+const SOURCES = ["content", "crates", "docs", "examples", "npm", "src", "tests", "www", "xtask"];
 const sources = (name) => [
   ...readdirSync(".").filter((path) => name.test(path)),
   ...SOURCES.flatMap((folder) => filesBelow(folder, name)),
@@ -54,11 +54,19 @@ test("pkg/manual is what docs/ builds", (t) => {
   assert.deepEqual(outdated, []);
 });
 
-test("posters add nothing to the search, and leave every page small @short", () => {
-  assert.doesNotMatch(read(join(BOOK, "searchindex.js")), /svg\+xml|%3Csvg/);
-  const pages = filesBelow(BOOK, /\.html$/).filter((page) => read(page).includes("<picture>"));
+test("the site's posters add nothing to the search, and leave every page small", () => {
+  const book = join(siteFolder(), "manual");
+  assert.doesNotMatch(read(join(book, "searchindex.js")), /svg\+xml|%3Csvg/);
+  const pages = filesBelow(book, /\.html$/).filter((page) => read(page).includes("<picture>"));
   assert.ok(pages.length > 40);
   for (const page of pages) assert.ok(gzipSync(read(page)).length < 90_000, page);
+});
+
+test("the committed manual has live figures, but no posters @short", () => {
+  const pages = filesBelow(BOOK, /\.html$/).map(read);
+  assert.ok(pages.filter((page) => page.includes("<consensus-playground ")).length > 40);
+  assert.equal(pages.filter((page) => page.includes("<picture>")).length, 0);
+  assert.match(read(join(BOOK, "consistency.zh.html")), /<consensus-playground lang="zh"/);
 });
 
 test("the table of contents lists every page of docs/ @short", () => {

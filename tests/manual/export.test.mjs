@@ -15,8 +15,8 @@ const HOSTED = [
   "pkg/a.wasm",
   "pkg/b.wasm",
   "scenarios/a/b.txt",
-  "course/ORDER",
-  "words/a.json",
+  "pkg/course/ORDER",
+  "pkg/words/a.json",
   "q/a.html",
   "pkg/scenarios.json",
 ];

@@ -2,12 +2,17 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { pathToFileURL } from "node:url";
 import { chapters, placeOf } from "../../xtask/manual/links.mjs";
+import { siteFolder } from "../browser/files.mjs";
 import { ELEMENT, opened, stateOf } from "../browser/host.mjs";
 import { idle } from "../browser/idle.mjs";
 import { STILL, browser, server, useBrowser } from "../browser/lib.mjs";
 
 useBrowser();
+
+/** Only the manual of the built site has posters. */
+const SITE = siteFolder();
 
 async function reader(t, viewport = { width: 1280, height: 720 }) {
   const page = await browser.newPage({ viewport, ...STILL });
@@ -25,7 +30,7 @@ async function reader(t, viewport = { width: 1280, height: 720 }) {
 test("every figure opens without a complaint, at the step of its poster", async (t) => {
   const { page, errors } = await reader(t);
   const FIGURE = /<consensus-playground[^]*?<\/consensus-playground>/g;
-  const built = (chapter) => readFileSync(`pkg/manual/${placeOf(chapter).replace(/md$/, "html")}`, "utf8");
+  const built = (chapter) => readFileSync(`${SITE}/manual/${placeOf(chapter).replace(/md$/, "html")}`, "utf8");
   const figures = new Set(chapters().flatMap((chapter) => built(chapter).match(FIGURE) ?? []));
   assert.ok(figures.size > 40);
   // All in one page, which loads the core once.
@@ -57,7 +62,7 @@ test("without scripts, a page shows its figures in its language, and narrow ones
   ]) {
     const page = await browser.newPage({ viewport: { width, height: 720 }, javaScriptEnabled: false });
     t.after(() => page.close());
-    await page.goto(`${server.address}pkg/manual/consistency.zh.html`);
+    await page.goto(pathToFileURL(`${SITE}/manual/consistency.zh.html`).href);
     const posters = await page.locator(`${ELEMENT} img`).all();
     assert.equal(posters.length, 15);
     for (const poster of posters) {

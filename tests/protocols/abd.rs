@@ -3,11 +3,11 @@
 
 use std::ops::RangeInclusive;
 
-use consensus_playground::internals::page::session::Session;
-use consensus_playground::internals::scenario::text;
-use consensus_playground::internals::world::World;
+use consensus_playground::scenario::text;
+use consensus_playground::world::World;
 use proptest::collection::vec;
 use proptest::prelude::*;
+use web::session::Session;
 
 use crate::common::subject::{Subject, check_holds, forgets_or_switches, wander};
 use crate::common::{any_action, field};

@@ -1,14 +1,14 @@
 //! What a protocol says about its use: the clusters that it refuses, the faults that it tolerates, and its
 //! former names.
 
-use consensus_playground::internals::experiments::sweep::Sweep;
-use consensus_playground::internals::protocols::REGISTRY;
-use consensus_playground::internals::scenario::{program, text, transcript};
+use consensus_playground::experiments::sweep::Sweep;
+use consensus_playground::protocols::REGISTRY;
+use consensus_playground::scenario::{program, text, transcript};
 
 /// The first failure of some seeds, or else the faults that they left out.
 fn swept(scenario: &str, without: &[&str], seeds: u64) -> Result<String, String> {
     let scenario = text::parse(scenario).unwrap();
-    let rules: Vec<_> = without.iter().map(|id| scenario.sheet().rule(id).unwrap()).collect();
+    let rules: Vec<_> = without.iter().map(|id| scenario.descriptor().rule(id).unwrap()).collect();
     let mut sweep = Sweep::new(&scenario, &rules);
     (1..=seeds).try_for_each(|seed| {
         sweep.run(seed).unwrap().failure.map_or(Ok(()), |why| Err(why.to_string()))

@@ -3,10 +3,10 @@
 
 use std::collections::BTreeSet;
 
-use consensus_playground::internals::model::action::ActionKind;
-use consensus_playground::internals::model::ids::{ClientId, NodeId, NodeSet, RuleId};
-use consensus_playground::internals::model::operation::Operation;
-use consensus_playground::internals::world::{Schedule, Status, World};
+use consensus_playground::model::action::ActionKind;
+use consensus_playground::model::ids::{ClientId, NodeId, NodeSet, RuleId};
+use consensus_playground::model::operation::Operation;
+use consensus_playground::world::{Schedule, Status, World};
 
 use crate::common::check_dead;
 use crate::common::subject::Subject;
@@ -14,8 +14,9 @@ use crate::common::tier::sample;
 
 /// Without the rule some seed violates what the rule protects.
 pub fn breaks(subject: Subject, rule: &str) {
-    let place = subject.sheet().rule(rule).unwrap_or_else(|| panic!("there is no rule {rule}"));
-    let protected = subject.sheet().rules[usize::from(place.0)].protects;
+    let place =
+        subject.descriptor().rule(rule).unwrap_or_else(|| panic!("there is no rule {rule}"));
+    let protected = subject.descriptor().rules[usize::from(place.0)].protects;
     let mut others = BTreeSet::new();
     for seed in 1..=400 {
         let Err(failure) = transfers(subject, seed, &[place], "") else { continue };
@@ -56,7 +57,7 @@ pub fn transfers(
     let participants = ["involved", "all"][draws.below(2) as usize];
     let off: String = without
         .iter()
-        .map(|rule| format!("without {}\n", subject.sheet().rules[usize::from(rule.0)].id))
+        .map(|rule| format!("without {}\n", subject.descriptor().rules[usize::from(rule.0)].id))
         .collect();
     let mut sim = subject.world(&format!(
         "nodes {nodes}\nclients 3\nseed {seed}\nnetwork delay 2..40 loss 4% duplicate 4%\n\
@@ -144,7 +145,7 @@ fn check(sim: &World) -> Result<(), String> {
     match sim.violations().first() {
         None => Ok(()),
         Some(violation) => {
-            let id = sim.sheet().invariants[usize::from(violation.invariant)].id;
+            let id = sim.descriptor().invariants[usize::from(violation.invariant)].id;
             Err(format!("violated {id}: {}", violation.why))
         }
     }

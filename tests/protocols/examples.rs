@@ -1,8 +1,8 @@
 //! The example protocols under random faults, and alone.
 
-use consensus_playground::internals::experiments::sweep::sweep_seed_of;
-use consensus_playground::internals::protocols::written::{EXAMPLES, Example, Listing};
-use consensus_playground::internals::scenario::{presets, text, transcript};
+use consensus_playground::experiments::sweep::sweep_seed_of;
+use consensus_playground::protocols::python::{EXAMPLES, Example, Listing};
+use consensus_playground::scenario::{presets, text, transcript};
 
 use crate::common::tier::sample;
 
@@ -14,7 +14,7 @@ fn examples() -> impl Iterator<Item = &'static Example> {
 /// The content of an example's `subject.json`.
 fn declaration(name: &str) -> serde_json::Value {
     let read = |home| std::fs::read_to_string(format!("{home}/{name}/subject.json"));
-    let text = read("subjects").or_else(|_| read("subjects/archive")).unwrap();
+    let text = read("content/subjects").or_else(|_| read("content/subjects/archive")).unwrap();
     serde_json::from_str(&stdx::text_file::plain(&text)).unwrap()
 }
 
@@ -43,7 +43,7 @@ fn a_sweep_finds_what_a_rule_prevents() {
         let [rule, invariant] = ["without", "violates"].map(|key| sweep[key].as_str().expect(key));
         let seed = sweep["seed"].as_u64().expect("seed");
         let scenario = text::parse(&format!("protocol written {name}\n")).unwrap();
-        let without = [scenario.sheet().rule(rule).unwrap()];
+        let without = [scenario.descriptor().rule(rule).unwrap()];
         let failure = sweep_seed_of(&scenario, seed, &without).unwrap().failure.unwrap_or_default();
         assert!(
             failure.as_str().starts_with(&format!("violated {invariant}: ")),

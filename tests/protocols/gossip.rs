@@ -3,12 +3,12 @@
 
 use std::ops::RangeInclusive;
 
-use consensus_playground::internals::model::action::ActionKind;
-use consensus_playground::internals::model::ids::{ClientId, Endpoint, NodeId};
-use consensus_playground::internals::model::operation::Operation;
-use consensus_playground::internals::protocol::Protocol;
-use consensus_playground::internals::protocols::gossip::Gossip;
-use consensus_playground::internals::world::{Schedule, Status, World};
+use consensus_playground::model::action::ActionKind;
+use consensus_playground::model::ids::{ClientId, Endpoint, NodeId};
+use consensus_playground::model::operation::Operation;
+use consensus_playground::protocol::Protocol;
+use consensus_playground::protocols::gossip::Gossip;
+use consensus_playground::world::{Schedule, Status, World};
 use proptest::collection::vec;
 use proptest::prelude::*;
 

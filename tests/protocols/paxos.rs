@@ -3,11 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use consensus_playground::internals::model::action::ActionKind;
-use consensus_playground::internals::model::ids::{ClientId, NodeId};
-use consensus_playground::internals::model::operation::Operation;
-use consensus_playground::internals::scenario::text;
-use consensus_playground::internals::world::{Schedule, World};
+use consensus_playground::model::action::ActionKind;
+use consensus_playground::model::ids::{ClientId, NodeId};
+use consensus_playground::model::operation::Operation;
+use consensus_playground::scenario::text;
+use consensus_playground::world::{Schedule, World};
 use proptest::collection::vec;
 use proptest::prelude::*;
 
@@ -66,7 +66,7 @@ fn walk(header: &str, seed: u64) -> Option<(&'static str, String)> {
             let _ = sim.apply(&kind.at(sim.now_ms()));
         }
         if let Some(violation) = sim.violations().first() {
-            let id = SUBJECT.sheet().invariants[usize::from(violation.invariant)].id;
+            let id = SUBJECT.descriptor().invariants[usize::from(violation.invariant)].id;
             return Some((id, violation.why.clone().to_string()));
         }
     }
@@ -109,8 +109,8 @@ fn without_a_rule_some_walk_violates_what_it_protects() {
         ("propose-only-what-was-asked", "nodes 3"),
         ("quorums-intersect", "nodes 4\nset phase-1-quorum 2\nset phase-2-quorum 2"),
     ] {
-        let place = SUBJECT.sheet().rule(id).unwrap();
-        let protects = SUBJECT.sheet().rules[usize::from(place.0)].protects;
+        let place = SUBJECT.descriptor().rule(id).unwrap();
+        let protects = SUBJECT.descriptor().rules[usize::from(place.0)].protects;
         let header = format!("{header}\nwithout {id}");
         let walks: Vec<_> = (1..=120).filter_map(|seed| walk(&header, seed)).collect();
         for (invariant, why) in &walks {
@@ -145,7 +145,7 @@ fn without_a_rule_some_seed_violates_what_it_protects() {
 #[test]
 fn every_rule_is_switched_off_in_a_scenario_that_violates_what_it_protects() {
     SUBJECT.shows_every_rule();
-    for rule in SUBJECT.sheet().rules {
+    for rule in SUBJECT.descriptor().rules {
         let protects: BTreeSet<&str> = rule.protects.iter().copied().collect();
         for text in SUBJECT.without(rule.id) {
             let violated: BTreeSet<&str> =

@@ -1,8 +1,8 @@
 //! Paxos Commit and its rules: with all of them nothing ever breaks, without one its promised
 //! invariant does; acceptors that crash, clusters that are too small, and dead messages.
 
-use consensus_playground::internals::protocol::Protocol;
-use consensus_playground::internals::protocols::paxos_commit::PaxosCommit;
+use consensus_playground::protocol::Protocol;
+use consensus_playground::protocols::paxos_commit::PaxosCommit;
 
 use crate::common::field;
 use crate::common::subject::Subject;

@@ -4,9 +4,9 @@
 
 use std::ops::RangeInclusive;
 
-use consensus_playground::internals::protocol::Protocol;
-use consensus_playground::internals::protocols::primary_backup::PrimaryBackup;
-use consensus_playground::internals::world::World;
+use consensus_playground::protocol::Protocol;
+use consensus_playground::protocols::primary_backup::PrimaryBackup;
+use consensus_playground::world::World;
 use proptest::collection::vec;
 use proptest::prelude::*;
 
@@ -76,10 +76,10 @@ fn what_cannot_be_is_refused_with_the_reason() {
         (2, "synchrony", 1, "have none"),
         (4, "ping", 300, "dead-after"),
     ] {
-        let sheet = PrimaryBackup::SHEET;
-        let mut settings: Vec<u32> = sheet.settings.iter().map(|it| it.default).collect();
+        let descriptor = PrimaryBackup::DESCRIPTOR;
+        let mut settings: Vec<u32> = descriptor.settings.iter().map(|it| it.default).collect();
         assert_eq!(PrimaryBackup.refuses(nodes, &settings), None);
-        settings[usize::from(sheet.setting(setting).unwrap())] = value;
+        settings[usize::from(descriptor.setting(setting).unwrap())] = value;
         let words = PrimaryBackup.refuses(nodes, &settings).unwrap_or_default();
         assert!(words.as_str().contains(why), "{setting} {value}: {words}");
     }

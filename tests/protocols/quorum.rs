@@ -3,14 +3,12 @@
 
 use std::ops::RangeInclusive;
 
-use consensus_playground::internals::explore::{
-    Finding, Limits, Progress, Request, begin, worlds_after,
-};
-use consensus_playground::internals::history::staleness;
-use consensus_playground::internals::model::action::ActionKind;
-use consensus_playground::internals::protocol::Protocol;
-use consensus_playground::internals::protocols::quorum::Quorum;
-use consensus_playground::internals::world::{Schedule, World};
+use consensus_playground::explore::{Finding, Limits, Progress, Request, begin, worlds_after};
+use consensus_playground::history::staleness;
+use consensus_playground::model::action::ActionKind;
+use consensus_playground::protocol::Protocol;
+use consensus_playground::protocols::quorum::Quorum;
+use consensus_playground::world::{Schedule, World};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use stdx::stable_hash::{Purpose, draw};
@@ -208,8 +206,8 @@ proptest! {
 
 /// A put or a delete of a client, each of another value.
 fn put(seed: u64, sim: &World) -> ActionKind {
-    use consensus_playground::internals::model::ids::{ClientId, NodeId};
-    use consensus_playground::internals::model::operation::Operation;
+    use consensus_playground::model::ids::{ClientId, NodeId};
+    use consensus_playground::model::operation::Operation;
     let count = sim.history().records().len() as u64;
     let value = count.to_string();
     let words: &[&str] = if count % 7 == 6 { &["delete", "x"] } else { &["put", "x", &value] };

@@ -1,12 +1,12 @@
 //! Raft and its rules: with all of them nothing ever breaks, without one its promised invariant
 //! does, votes compare logs as the paper says, and dead messages are dead.
 
-use consensus_playground::internals::model::action::ActionKind;
-use consensus_playground::internals::model::ids::{MessageId, NodeId};
-use consensus_playground::internals::scenario::link::{self, Link};
-use consensus_playground::internals::scenario::{presets, text, transcript};
-use consensus_playground::internals::timeline::{BranchId, Timeline};
-use consensus_playground::internals::world::World;
+use consensus_playground::model::action::ActionKind;
+use consensus_playground::model::ids::{MessageId, NodeId};
+use consensus_playground::scenario::link::{self, Link};
+use consensus_playground::scenario::{presets, text, transcript};
+use consensus_playground::timeline::{BranchId, Timeline};
+use consensus_playground::world::World;
 use proptest::collection::vec;
 use proptest::prelude::*;
 
@@ -34,9 +34,9 @@ fn breaks(id: &str) {
     // A seed is two runs; the scenario is the one that broke.
     assert!((1..=run.actions).contains(&end), "{id}, seed {seed}: {end} of {}", run.actions);
     let world = replayed.world_at(BranchId(0), end);
-    let sheet = world.sheet();
+    let descriptor = world.descriptor();
     let found: Vec<&str> = (world.violations().iter())
-        .map(|violation| sheet.invariants[usize::from(violation.invariant)].id)
+        .map(|violation| descriptor.invariants[usize::from(violation.invariant)].id)
         .collect();
     assert!(found.contains(&invariant), "{id}, seed {seed}: {invariant} became {found:?}");
 }

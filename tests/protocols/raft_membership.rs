@@ -1,12 +1,12 @@
 //! Raft's snapshots and changes of membership: under random faults, commands and compaction nothing
 //! ever breaks while every rule holds, and without a rule its promised invariant does.
 
-use consensus_playground::internals::history::OperationRecord;
-use consensus_playground::internals::model::action::ActionKind;
-use consensus_playground::internals::model::ids::{ClientId, NodeId, NodeSet};
-use consensus_playground::internals::model::operation::Operation;
-use consensus_playground::internals::scenario::{presets, text, transcript};
-use consensus_playground::internals::world::{Schedule, Status};
+use consensus_playground::history::OperationRecord;
+use consensus_playground::model::action::ActionKind;
+use consensus_playground::model::ids::{ClientId, NodeId, NodeSet};
+use consensus_playground::model::operation::Operation;
+use consensus_playground::scenario::{presets, text, transcript};
+use consensus_playground::world::{Schedule, Status};
 
 use crate::common::subject::Subject;
 use crate::common::{act, check_dead, field, go_on, play, world};
@@ -89,7 +89,7 @@ fn run(seed: u64, without: &str) -> Result<u64, String> {
             {
                 sim.apply(&next).unwrap();
                 if let Some(found) = sim.violations().first() {
-                    let id = sim.sheet().invariants[usize::from(found.invariant)].id;
+                    let id = sim.descriptor().invariants[usize::from(found.invariant)].id;
                     return Err(format!("violated {id}: {}", found.why));
                 }
             }

@@ -4,9 +4,9 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use consensus_playground::internals::model::ids::NodeId;
-use consensus_playground::internals::scenario::text;
-use consensus_playground::internals::world::{Schedule, World};
+use consensus_playground::model::ids::NodeId;
+use consensus_playground::scenario::text;
+use consensus_playground::world::{Schedule, World};
 use proptest::collection::vec;
 use proptest::prelude::*;
 

@@ -1,7 +1,7 @@
 //! SQL as a subject: its steps, its choices and its refusals. `crates/sql` tests the model itself.
 
-use consensus_playground::internals::scenario::text;
-use consensus_playground::internals::timeline::Timeline;
+use consensus_playground::scenario::text;
+use consensus_playground::timeline::Timeline;
 
 const CROSSING: &str = "action n1 step-T1\naction n1 step-T2\naction n1 step-T1\n";
 

@@ -1,7 +1,7 @@
 //! Three-phase commit and its rules: with all of them nothing ever breaks, without one its promised
 //! invariant does; quorums, partitions and dead messages.
 
-use consensus_playground::internals::protocols::three_phase_commit::Quorums;
+use consensus_playground::protocols::three_phase_commit::Quorums;
 
 use crate::common::subject::Subject;
 use crate::protocols::bank;

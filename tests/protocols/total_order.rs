@@ -1,9 +1,9 @@
 //! Active replication and its rules: with all of them nothing ever breaks, without one its promised
 //! invariant does, sequencers begin with the right history, and dead messages are dead.
 
-use consensus_playground::internals::model::ids::NodeId;
-use consensus_playground::internals::scenario::text;
-use consensus_playground::internals::world::World;
+use consensus_playground::model::ids::NodeId;
+use consensus_playground::scenario::text;
+use consensus_playground::world::World;
 use proptest::collection::vec;
 use proptest::prelude::*;
 

@@ -1,9 +1,9 @@
 //! Two-phase commit and its rules: with all of them nothing ever breaks, without one its promised
 //! invariant does; money, locks, restarts and dead messages.
 
-use consensus_playground::internals::protocol::Protocol;
-use consensus_playground::internals::protocols::two_phase_commit::TwoPhaseCommit;
-use consensus_playground::internals::scenario::text;
+use consensus_playground::protocol::Protocol;
+use consensus_playground::protocols::two_phase_commit::TwoPhaseCommit;
+use consensus_playground::scenario::text;
 
 use crate::common::field;
 use crate::common::subject::Subject;

@@ -3,9 +3,9 @@
 mod scripted;
 
 use consensus_playground::api::Run;
-use consensus_playground::internals::explore::{self, Progress};
-use consensus_playground::internals::scenario::text;
-use consensus_playground::internals::timeline::{BranchId, Timeline};
+use consensus_playground::explore::{self, Progress};
+use consensus_playground::scenario::text;
+use consensus_playground::timeline::{BranchId, Timeline};
 
 use crate::common::subject::Subject;
 
@@ -52,7 +52,7 @@ fn each_narrated_run_is_the_one_that_a_search_finds() {
     ] {
         let mut search = explore::open(&text::parse(&start).unwrap(), &request).unwrap();
         while search.advance(10_000) == Progress::Running {}
-        let found = explore::tell(search.scenario(), &search.run().unwrap().unwrap()).unwrap();
+        let found = explore::counterexample_of(search.scenario(), &search.run().unwrap().unwrap()).unwrap();
         let [found, narrated] =
             [found.text, Run::built_in(&format!("raft-rs/{name}")).unwrap().text()].map(|it| {
                 let scenario = text::parse(&it).unwrap();

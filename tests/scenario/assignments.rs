@@ -1,9 +1,9 @@
 //! Tasks: a right answer passes, and no other does.
 
-use consensus_playground::internals::course::assignment::{self, Grade, Refusal};
-use consensus_playground::internals::course::{self, Task};
+use consensus_playground::course::assignment::{self, Grade, Refusal};
+use consensus_playground::course::{self, Task};
 
-const CHAPTER: &str = include_str!("../../course/writing.txt");
+const CHAPTER: &str = include_str!("../../content/course/writing.txt");
 const RIGHT: &str = "my.others[sender] = max(count, my.others.get(sender, 0))";
 
 /// The source code of a task of the course.

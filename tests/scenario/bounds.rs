@@ -1,7 +1,7 @@
 //! The bounds on the work and the memory of a whole run, and a user's text in its transcript.
 
-use consensus_playground::internals::page::session::Session;
-use consensus_playground::internals::scenario::{text, transcript};
+use consensus_playground::scenario::{text, transcript};
+use web::session::Session;
 
 /// A scenario in which each node runs `body` every millisecond.
 fn ticking(steps: &str, body: &str) -> String {

@@ -3,14 +3,14 @@
 
 use std::collections::BTreeSet;
 
-use consensus_playground::internals::course::{self, Chapter, Item, Task, shipped};
-use consensus_playground::internals::scenario::text;
-use consensus_playground::internals::timeline::{BranchId, Timeline};
+use consensus_playground::course::{self, Chapter, Item, Task, shipped};
+use consensus_playground::scenario::text;
+use consensus_playground::timeline::{BranchId, Timeline};
 
 fn chapters() -> Vec<(&'static str, Chapter)> {
     let read = |(name, text)| {
         let chapter = course::parse(text);
-        (name, chapter.unwrap_or_else(|error| panic!("course/{name}.txt: {error}")))
+        (name, chapter.unwrap_or_else(|error| panic!("content/course/{name}.txt: {error}")))
     };
     shipped::chapters().into_iter().map(read).collect()
 }
@@ -24,7 +24,8 @@ fn every_chapter_is_as_it_says() {
     let complaints: Vec<String> = chapters()
         .iter()
         .flat_map(|(name, chapter)| {
-            let told = |complaint: &course::Complaint| format!("course/{name}.txt, {complaint}");
+            let told =
+                |complaint: &course::Complaint| format!("content/course/{name}.txt, {complaint}");
             course::verify(chapter).iter().map(told).collect::<Vec<_>>()
         })
         .collect();
@@ -71,8 +72,7 @@ fn the_right_choice_has_no_usual_place() {
     let mut places = [0; 4];
     for item in items() {
         let Task::Lesson(lesson) = item.task else { continue };
-        let preset =
-            consensus_playground::internals::scenario::presets::find(&lesson.scenario).unwrap();
+        let preset = consensus_playground::scenario::presets::find(&lesson.scenario).unwrap();
         let mut timeline = Timeline::open(text::parse(preset.text).unwrap()).unwrap();
         for step in lesson.steps {
             let Some(question) = step.question else { continue };
@@ -244,8 +244,7 @@ fn a_goal_counts_at_its_first_moment_and_not_when_a_rule_was_switched_for_it() {
     let act = |timeline: &mut Timeline, lines: &str| {
         let scenario = text::parse(&format!("{source}{lines}")).unwrap();
         for step in &scenario.steps {
-            consensus_playground::internals::scenario::run::step(timeline, scenario.pace, step)
-                .unwrap();
+            consensus_playground::scenario::run::step(timeline, scenario.pace, step).unwrap();
         }
     };
     let vote = "timeout n1 election\ndeliver n1->n2 RequestVote\ndeliver n2->n1 RequestVoteReply\n";

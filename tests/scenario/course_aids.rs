@@ -1,10 +1,10 @@
 //! Aids for learners: hints lead to the goal, questions come true, reasons match what can be
 //! worked out by hand.
 
-use consensus_playground::internals::course::{self, Challenge, QuizKind, Task, shipped};
-use consensus_playground::internals::explore;
-use consensus_playground::internals::scenario::text;
-use consensus_playground::internals::timeline::{BranchId, Timeline};
+use consensus_playground::course::{self, Challenge, QuizKind, Task, shipped};
+use consensus_playground::explore;
+use consensus_playground::scenario::text;
+use consensus_playground::timeline::{BranchId, Timeline};
 
 fn at_end(source: &str) -> Timeline {
     let mut timeline = Timeline::open(text::parse(source).unwrap()).unwrap();
@@ -29,7 +29,7 @@ fn following_the_hints_solves_every_challenge() {
             let mut search = explore::open(&text::parse(&run).unwrap(), &request).unwrap();
             search.advance(u64::MAX);
             let found = search.run().unwrap().unwrap_or_else(|| panic!("no hint after\n{run}"));
-            run += explore::tell(search.scenario(), &found).unwrap().lines[0].as_str();
+            run += explore::counterexample_of(search.scenario(), &found).unwrap().lines[0].as_str();
             run.push('\n');
         }
     }

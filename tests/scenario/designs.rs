@@ -1,7 +1,7 @@
 //! The steps and declarations of a design in texts, links and transcripts.
 
-use consensus_playground::internals::scenario::link::{Link, decode, encode};
-use consensus_playground::internals::scenario::{Scenario, TextError, text, transcript};
+use consensus_playground::scenario::link::{Link, decode, encode};
+use consensus_playground::scenario::{Scenario, TextError, text, transcript};
 
 const SOURCE: &str = r#"cluster(nodes=["shop", "bank"], ordered=True)
 ghost(paid=0)

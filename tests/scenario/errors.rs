@@ -1,8 +1,8 @@
 //! A fault in a scenario's text is told with line, column and what was expected.
 
-use consensus_playground::internals::page::session::Session;
-use consensus_playground::internals::scenario::bounds::{TEXT_BYTES_MAX, WORDS_BYTES_MAX};
-use consensus_playground::internals::scenario::text;
+use consensus_playground::scenario::bounds::{TEXT_BYTES_MAX, WORDS_BYTES_MAX};
+use consensus_playground::scenario::text;
+use web::session::Session;
 
 /// A body below `protocol raft`, and where what is wrong with it.
 type Row = (&'static str, u32, u32, &'static str);

@@ -1,12 +1,12 @@
 //! Expectations are read from the node itself, not from its picture.
 
-use consensus_playground::internals::model::ids::NodeId;
-use consensus_playground::internals::model::view::{LOG_CELLS_MAX, LogView};
-use consensus_playground::internals::protocols::REGISTRY;
-use consensus_playground::internals::scenario::expect::check;
-use consensus_playground::internals::scenario::{Expectation, Scenario, Step, text};
-use consensus_playground::internals::timeline::{BranchId, Timeline};
-use consensus_playground::internals::world::{Status, WorkloadConditions, World, workload};
+use consensus_playground::model::ids::NodeId;
+use consensus_playground::model::view::{LOG_CELLS_MAX, LogView};
+use consensus_playground::protocols::REGISTRY;
+use consensus_playground::scenario::expect::check;
+use consensus_playground::scenario::{Expectation, Scenario, Step, text};
+use consensus_playground::timeline::{BranchId, Timeline};
+use consensus_playground::world::{Status, WorkloadConditions, World, workload};
 
 fn after(source: &str) -> World {
     let timeline = Timeline::open(text::parse(source).unwrap()).unwrap();
@@ -15,7 +15,7 @@ fn after(source: &str) -> World {
 
 /// True if `expect LINE` holds.
 fn holds(world: &World, line: &str) -> Result<(), String> {
-    let source = format!("protocol {}\nnodes 3\nclients 3\nexpect {line}\n", world.sheet().id);
+    let source = format!("protocol {}\nnodes 3\nclients 3\nexpect {line}\n", world.descriptor().id);
     match &text::parse(&source).unwrap().steps[..] {
         [Step::Expect(expectation)] => check(world, expectation).map_err(|why| why.to_string()),
         other => panic!("{line}: {other:?}"),
@@ -61,9 +61,9 @@ fn what_is_drawn_of_a_short_log_is_what_is_expected_of_it() {
     for place in 0..REGISTRY.len() as u8 {
         for seed in 1..6 {
             let mut scenario = Scenario::new(place);
-            let sheet = scenario.sheet();
+            let descriptor = scenario.descriptor();
             // A protocol may have clients that none of the usual workloads suits.
-            let Some(carried) = workload::carried(sheet).next() else { continue };
+            let Some(carried) = workload::carried(descriptor).next() else { continue };
             let workload = workload::find(carried.id).unwrap().0;
             let often = WorkloadConditions { workload, rest_min_ms: 50, rest_max_ms: 200 };
             scenario.config.workload = Some(often);
@@ -83,7 +83,7 @@ fn what_is_drawn_of_a_short_log_is_what_is_expected_of_it() {
                     for (fact, value) in drawn(log) {
                         let expectation = Expectation::Fact { node, fact: fact.to_owned(), value };
                         let found = check(world, &expectation);
-                        assert_eq!(found, Ok(()), "{} seed {seed}: {expectation:?}", sheet.id);
+                        assert_eq!(found, Ok(()), "{} seed {seed}: {expectation:?}", descriptor.id);
                         compared += 1;
                     }
                 }

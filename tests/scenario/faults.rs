@@ -2,10 +2,10 @@
 //! clients that are kept waiting.
 
 use crate::common::{act, all_messages, field, go_on, messages, world};
-use consensus_playground::internals::model::action::ActionKind;
-use consensus_playground::internals::model::ids::{ClientId, Endpoint, NodeId, NodeSet, TimerId};
-use consensus_playground::internals::model::operation::Operation;
-use consensus_playground::internals::world::{Refusal, Schedule, Status, World};
+use consensus_playground::model::action::ActionKind;
+use consensus_playground::model::ids::{ClientId, Endpoint, NodeId, NodeSet, TimerId};
+use consensus_playground::model::operation::Operation;
+use consensus_playground::world::{Refusal, Schedule, Status, World};
 
 const BY_HAND: &str = "nodes 3\npace by-hand\nwithout pre-vote leader-stickiness\n";
 

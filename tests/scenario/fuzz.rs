@@ -1,7 +1,7 @@
 //! Whatever text is read, nothing panics; and what is accepted can be printed and read again.
 
-use consensus_playground::internals::scenario::{Scenario, Step, presets, text};
-use consensus_playground::internals::timeline::Timeline;
+use consensus_playground::scenario::{Scenario, Step, presets, text};
+use consensus_playground::timeline::Timeline;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use consensus_playground::internals::scenario::{presets, text, transcript};
+use consensus_playground::scenario::{presets, text, transcript};
 
 use super::shipped::for_every_preset;
 use crate::common::rewrites_goldens;

@@ -8,13 +8,11 @@
 
 use std::collections::BTreeMap;
 
-use consensus_playground::internals::history::from_run;
-use consensus_playground::internals::model::action::ActionKind;
-use consensus_playground::internals::protocols::{self, REGISTRY};
-use consensus_playground::internals::scenario::{
-    Expectation, Scenario, Step, presets, text, transcript,
-};
-use consensus_playground::internals::timeline::{BranchId, Timeline};
+use consensus_playground::history::from_run;
+use consensus_playground::model::action::ActionKind;
+use consensus_playground::protocols::{self, REGISTRY};
+use consensus_playground::scenario::{Expectation, Scenario, Step, presets, text, transcript};
+use consensus_playground::timeline::{BranchId, Timeline};
 use consistency::{Answer, Command, History, Limits, MODELS, Model, Object, Verdict, judge};
 
 /// The clients' history of a scenario up to its end.
@@ -183,7 +181,7 @@ fn strong_protocols_are_linearizable_while_their_rules_and_clocks_hold() {
     let known_fault = text::parse(presets::find("raft-rs/stale-read").unwrap().text).unwrap();
     let strong = std::cell::Cell::new(0);
     for_every_run(|scenario, seen| {
-        let has_all = scenario.config.rules == scenario.sheet().all_rules();
+        let has_all = scenario.config.rules == scenario.descriptor().all_rules();
         if !has_all || !seen.has_true_clocks || seen.may_be_stale() || shows_a_lost_disk(scenario) {
             return Ok(());
         }
@@ -207,10 +205,15 @@ fn strong_protocols_are_linearizable_while_their_rules_and_clocks_hold() {
 #[test]
 fn the_sentence_on_the_page_begins_with_what_is_promised() {
     for entry in REGISTRY {
-        let sheet = entry.sheet();
-        let config = Scenario::new(protocols::find(sheet.id).unwrap().0).config;
+        let descriptor = entry.descriptor();
+        let config = Scenario::new(protocols::find(descriptor.id).unwrap().0).config;
         let promised = entry.world(config).unwrap().promises().info();
-        assert!(sheet.guarantee.starts_with(promised.title), "{}: {}", sheet.id, promised.title);
+        assert!(
+            descriptor.guarantee.starts_with(promised.title),
+            "{}: {}",
+            descriptor.id,
+            promised.title
+        );
     }
 }
 

@@ -4,9 +4,9 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-use consensus_playground::internals::input::{check_address, embed, run_in};
-use consensus_playground::internals::scenario::link::{self, Link};
-use consensus_playground::internals::scenario::{presets, text};
+use consensus_playground::input::{check_address, embed, run_in};
+use consensus_playground::scenario::link::{self, Link};
+use consensus_playground::scenario::{presets, text};
 use files::{Kind, classify};
 use proptest::prelude::*;
 use serde_json::json;
@@ -23,14 +23,15 @@ fn run(source: &str) -> Link {
 fn the_files_of_the_repository_have_their_kind_with_and_without_a_name() {
     let folders = [
         "scenarios",
-        "course",
+        "content/course",
         "docs",
         "examples",
-        "subjects",
+        "content/subjects",
         "src",
         "crates",
         "www",
-        "words",
+        "content/words",
+        "pkg/words",
         "tests/stored/files",
     ];
     let mut paths = folders.map(PathBuf::from).to_vec();
@@ -48,7 +49,7 @@ fn the_files_of_the_repository_have_their_kind_with_and_without_a_name() {
         let is = |kinds: &[Kind]| kinds.contains(&named) && named == unnamed;
         let is_right = match name.rsplit('.').next().unwrap() {
             "txt" if path.ends_with("figures.txt") => is_prose,
-            "txt" if path.starts_with("course") => is(&[Kind::Chapter]),
+            "txt" if path.starts_with("content/course") => is(&[Kind::Chapter]),
             "txt" if path.starts_with("scenarios") || path.starts_with("tests") => {
                 is(&[Kind::Scenario])
             }

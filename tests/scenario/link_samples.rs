@@ -2,23 +2,21 @@
 
 use std::sync::Arc;
 
-use consensus_playground::internals::model::action::ActionKind;
-use consensus_playground::internals::model::budget::Budget;
-use consensus_playground::internals::model::ids::{
+use consensus_playground::model::action::ActionKind;
+use consensus_playground::model::budget::Budget;
+use consensus_playground::model::ids::{
     ClientId, Endpoint, EndpointSet, NodeId, NodeSet, RuleId, RuleSet, TimerId,
 };
-use consensus_playground::internals::model::operation::{AMOUNT_MAX, Operation};
-use consensus_playground::internals::protocol::SettingRange;
-use consensus_playground::internals::protocols::REGISTRY;
-use consensus_playground::internals::protocols::store::STORE_OPERATIONS;
-use consensus_playground::internals::scenario::link::{Link, Recorded};
-use consensus_playground::internals::scenario::{
+use consensus_playground::model::operation::{AMOUNT_MAX, Operation};
+use consensus_playground::protocol::SettingRange;
+use consensus_playground::protocols::REGISTRY;
+use consensus_playground::protocols::store::STORE_OPERATIONS;
+use consensus_playground::scenario::link::{Link, Recorded};
+use consensus_playground::scenario::{
     Expectation, Language, MessageVerb, Pace, Scenario, Selector, Step, Words, text,
 };
-use consensus_playground::internals::world::bounds::{
-    CLOCK_MS_MAX, RATE_PERMILLE_MAX, SPAN_MS_MAX,
-};
-use consensus_playground::internals::world::{
+use consensus_playground::world::bounds::{CLOCK_MS_MAX, RATE_PERMILLE_MAX, SPAN_MS_MAX};
+use consensus_playground::world::{
     ClientConditions, ClockConditions, Config, LinkConditions, REPLY_KIND, REQUEST_KIND, Status,
     WorkloadConditions,
 };
@@ -27,7 +25,7 @@ use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
 
-/// Raft, whose sheet has something in every list.
+/// Raft, whose descriptor has something in every list.
 const PROTOCOL: u8 = 0;
 
 /// Forty actions of a typical afternoon with the mouse, with a title.
@@ -141,8 +139,8 @@ fn settings() -> impl Strategy<Value = Vec<u32>> {
         SettingRange::Number(low, high) => *low..=*high,
         SettingRange::Choice(words) => 0..=words.len() as u32 - 1,
     };
-    let sheet = empty().sheet();
-    let settings: Vec<_> = sheet.settings.iter().map(|each| setting(&each.range)).collect();
+    let descriptor = empty().descriptor();
+    let settings: Vec<_> = descriptor.settings.iter().map(|each| setting(&each.range)).collect();
     let defaults = empty().config.settings;
     (settings, vec(any::<bool>(), defaults.len())).prop_map(move |(values, changed)| {
         let choose = |place: usize| if changed[place] { values[place] } else { defaults[place] };
@@ -151,13 +149,13 @@ fn settings() -> impl Strategy<Value = Vec<u32>> {
 }
 
 fn rules() -> impl Strategy<Value = RuleSet> {
-    let all = empty().sheet().all_rules().0;
+    let all = empty().descriptor().all_rules().0;
     prop_oneof![Just(all), any::<u64>().prop_map(move |off| all & !off)].prop_map(RuleSet)
 }
 
 /// At least one of them.
 fn some_rules() -> impl Strategy<Value = RuleSet> {
-    (1..=empty().sheet().all_rules().0).prop_map(RuleSet)
+    (1..=empty().descriptor().all_rules().0).prop_map(RuleSet)
 }
 
 fn config() -> impl Strategy<Value = Config> {
@@ -236,7 +234,7 @@ fn selector((nodes, clients): (u16, u8)) -> impl Strategy<Value = Selector> {
         let node = node(nodes).prop_map(Endpoint::Node);
         option::of(prop_oneof![node, client(clients).prop_map(Endpoint::Client)])
     };
-    let mut kinds: Vec<u8> = (0..empty().sheet().messages.len() as u8).collect();
+    let mut kinds: Vec<u8> = (0..empty().descriptor().messages.len() as u8).collect();
     kinds.extend([REQUEST_KIND, REPLY_KIND]);
     let nth = prop_oneof![Just(0), Just(1), 0..u32::MAX];
     (end(), end(), option::of(select(kinds)), nth).prop_map(|(from, to, kind, nth)| {
@@ -267,14 +265,14 @@ fn step(bounds: (u16, u8)) -> impl Strategy<Value = Step> {
 }
 
 fn expectation((nodes, clients): (u16, u8)) -> impl Strategy<Value = Expectation> {
-    let sheet = empty().sheet();
+    let descriptor = empty().descriptor();
     let status = select(vec![Status::Up, Status::Paused, Status::Down]);
     let fact = prop_oneof![
         select(vec!["role", "term", "log", "committed", "voted-for"]).prop_map(str::to_owned),
         word().prop_map(|key| format!("value {key}")),
     ];
     let value = "[a-z0-9]{1,4}( [0-9]{1,3}){0,2}";
-    let (rules, invariants) = (sheet.rules.len() as u8, sheet.invariants.len() as u8);
+    let (rules, invariants) = (descriptor.rules.len() as u8, descriptor.invariants.len() as u8);
     prop_oneof![
         option::of(node(nodes)).prop_map(Expectation::Leader),
         (node(nodes), status).prop_map(|(node, status)| Expectation::Status(node, status)),
@@ -305,8 +303,8 @@ fn operation() -> impl Strategy<Value = Operation> {
 }
 
 fn action((nodes, clients): (u16, u8)) -> impl Strategy<Value = ActionKind> {
-    let sheet = empty().sheet();
-    let (timers, commands) = (sheet.timers.len() as u8, sheet.commands.len() as u8);
+    let descriptor = empty().descriptor();
+    let (timers, commands) = (descriptor.timers.len() as u8, descriptor.commands.len() as u8);
     let on_node = select(vec![
         ActionKind::Crash,
         ActionKind::Restart,
@@ -329,9 +327,9 @@ fn action((nodes, clients): (u16, u8)) -> impl Strategy<Value = ActionKind> {
             .prop_map(|(node, rate_permille)| ActionKind::SetClockRate { node, rate_permille }),
         1 => (node(nodes), 1..=SPAN_MS_MAX)
             .prop_map(|(node, ahead_ms)| ActionKind::JumpClock { node, ahead_ms }),
-        1 => (0..sheet.rules.len() as u8, any::<bool>())
+        1 => (0..descriptor.rules.len() as u8, any::<bool>())
             .prop_map(|(rule, on)| ActionKind::SetRule { rule: RuleId(rule), on }),
-        1 => (node(nodes), 0..sheet.rules.len() as u8, any::<bool>())
+        1 => (node(nodes), 0..descriptor.rules.len() as u8, any::<bool>())
             .prop_map(|(node, rule, on)| ActionKind::SetRuleAt { node, rule: RuleId(rule), on }),
         4 => (client(clients), option::of(node(nodes)), operation()).prop_map(
             |(client, node, operation)| ActionKind::Invoke { client, node, operation }

@@ -2,11 +2,11 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use consensus_playground::internals::scenario::link::{
+use consensus_playground::scenario::link::{
     Link, LinkError, Recorded, decode, encode, from_query, to_query,
 };
-use consensus_playground::internals::scenario::{Language, Scenario, Step, bounds, presets, text};
-use consensus_playground::internals::timeline::{BranchId, Moment, Timeline};
+use consensus_playground::scenario::{Language, Scenario, Step, bounds, presets, text};
+use consensus_playground::timeline::{BranchId, Moment, Timeline};
 use proptest::prelude::*;
 
 #[path = "link_samples.rs"]

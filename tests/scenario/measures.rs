@@ -1,7 +1,7 @@
 //! The cost of a partition and the survey of latency and staleness, against values that arithmetic gives.
 
-use consensus_playground::internals::experiments::survey::{Survey, survey};
-use consensus_playground::internals::scenario::text;
+use consensus_playground::experiments::survey::{Survey, survey};
+use consensus_playground::scenario::text;
 
 const SEEDS: u32 = 30;
 const SLOW_ELECTIONS: &str = "set election-timeout-min 3000\nset election-timeout-max 6000";

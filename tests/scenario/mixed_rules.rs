@@ -1,15 +1,15 @@
 //! Rules that differ between nodes, as while a cluster is upgraded server by server.
 
 use crate::common::{act, aimed, any_action, check_dead, messages, play, world};
-use consensus_playground::internals::model::action::ActionKind;
-use consensus_playground::internals::model::ids::{NodeId, RuleId, TimerId};
-use consensus_playground::internals::page::session::{ActionRequest, Session};
-use consensus_playground::internals::protocols::REGISTRY;
-use consensus_playground::internals::scenario::{Scenario, text};
-use consensus_playground::internals::timeline::BranchId;
-use consensus_playground::internals::world::World;
+use consensus_playground::model::action::ActionKind;
+use consensus_playground::model::ids::{NodeId, RuleId, TimerId};
+use consensus_playground::protocols::REGISTRY;
+use consensus_playground::scenario::{Scenario, text};
+use consensus_playground::timeline::BranchId;
+use consensus_playground::world::World;
 use proptest::collection::vec;
 use proptest::prelude::*;
+use web::session::{ActionRequest, Session};
 
 #[test]
 fn each_node_keeps_its_own_rules() {
@@ -96,7 +96,7 @@ proptest! {
         mut order in Just(vec![0u16, 1, 2]).prop_shuffle(),
         on in any::<bool>(),
     ) {
-        let count = REGISTRY[usize::from(place)].sheet().rules.len() as u8;
+        let count = REGISTRY[usize::from(place)].descriptor().rules.len() as u8;
         prop_assume!(count > 0);
         let rule = RuleId(rule % count);
         let mut one = of_protocol(place, 1);

@@ -1,8 +1,8 @@
 //! The blocks of a scenario: their syntax, their conditions, and the check of challenges.
 
-use consensus_playground::internals::course::{reached, validate_blocks, verify_blocks};
-use consensus_playground::internals::scenario::{link, presets, text};
-use consensus_playground::internals::timeline::{BranchId, Timeline};
+use consensus_playground::course::{reached, validate_blocks, verify_blocks};
+use consensus_playground::scenario::{link, presets, text};
+use consensus_playground::timeline::{BranchId, Timeline};
 
 fn complaints(source: &str) -> Vec<String> {
     let found = verify_blocks(&text::parse(source).unwrap());

@@ -1,9 +1,9 @@
 //! A broken promise: the rules that would have kept it are found, and the same run with one of them on is a
 //! branch that keeps it.
 
-use consensus_playground::internals::page::session::{CheckState, Session};
-use consensus_playground::internals::scenario::{Pace, presets};
-use consensus_playground::internals::timeline::BranchId;
+use consensus_playground::scenario::{Pace, presets};
+use consensus_playground::timeline::BranchId;
+use web::session::{CheckState, Session};
 
 /// The shipped runs that break a promise although every rule is on: disks are lost, clocks run apart,
 /// operators guess, quorums were set so that they need not meet, no majority is asked, or a third lies.

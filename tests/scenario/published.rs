@@ -4,9 +4,9 @@
 use std::fmt::Write;
 use std::fs;
 
-use consensus_playground::internals::model::action::ActionKind;
-use consensus_playground::internals::scenario::expect::leader;
-use consensus_playground::internals::world::{Schedule, World, kind_name};
+use consensus_playground::model::action::ActionKind;
+use consensus_playground::scenario::expect::leader;
+use consensus_playground::world::{Schedule, World, kind_name};
 
 use super::golden::REWRITE;
 use crate::common::subject::{Subject, carry_out};
@@ -219,7 +219,7 @@ fn deliveries(subject: Subject, body: &str) -> Vec<(&'static str, u64)> {
         if let ActionKind::Deliver(id) = action.kind {
             let message = world.message(id).unwrap();
             if message.from.node().and(message.to.node()).is_some() {
-                found.push((kind_name(world.sheet(), message.kind), action.at_ms));
+                found.push((kind_name(world.descriptor(), message.kind), action.at_ms));
             }
         }
         world.apply(&action).unwrap();

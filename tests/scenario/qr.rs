@@ -1,7 +1,7 @@
 //! Another program reads our QR codes: links of every length come back as they were.
 
-use consensus_playground::internals::page::qr;
 use rqrr::PreparedImage;
+use web::qr;
 
 /// Pixels a module is drawn with, and the light margin around the code in modules.
 const SCALE: usize = 4;

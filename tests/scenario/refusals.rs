@@ -1,10 +1,10 @@
 //! A cluster that cannot run is refused with the reason, wherever it is asked for: in a text, with its
 //! line; in the readable form of an address, with its parameter; in a link.
 
-use consensus_playground::internals::page::session::Session;
-use consensus_playground::internals::protocols;
-use consensus_playground::internals::scenario::link::{self, Link};
-use consensus_playground::internals::scenario::{Scenario, text};
+use consensus_playground::protocols;
+use consensus_playground::scenario::link::{self, Link};
+use consensus_playground::scenario::{Scenario, text};
+use web::session::Session;
 
 /// The protocol, the nodes, a setting and its value, and a part of the reason.
 const IMPOSSIBLE: &[(&str, u16, &str, u32, &str)] = &[
@@ -23,7 +23,7 @@ const IMPOSSIBLE: &[(&str, u16, &str, u32, &str)] = &[
 
 fn setting(protocol: &str, id: &str) -> (u8, usize) {
     let (place, entry) = protocols::find(protocol).unwrap();
-    (place, usize::from(entry.sheet().setting(id).unwrap()))
+    (place, usize::from(entry.descriptor().setting(id).unwrap()))
 }
 
 #[test]
@@ -81,10 +81,10 @@ fn two_changes_that_are_possible_only_together_are_taken_together() {
 #[test]
 fn no_protocol_takes_no_nodes_or_runs_with_its_fewest_and_most_refused() {
     for entry in protocols::REGISTRY {
-        let sheet = entry.sheet();
-        let (low, high) = sheet.nodes_range;
-        assert!(low >= 1 && high >= low, "{}", sheet.id);
-        let of = |nodes: u16| text::parse(&format!("protocol {}\nnodes {nodes}\n", sheet.id));
+        let descriptor = entry.descriptor();
+        let (low, high) = descriptor.nodes_range;
+        assert!(low >= 1 && high >= low, "{}", descriptor.id);
+        let of = |nodes: u16| text::parse(&format!("protocol {}\nnodes {nodes}\n", descriptor.id));
         assert!(of(0).unwrap_err().message.as_str().contains(&format!("from {low} to {high}")));
         assert!(
             of(high + 1).unwrap_err().message.as_str().contains(&format!("from {low} to {high}"))
@@ -92,9 +92,9 @@ fn no_protocol_takes_no_nodes_or_runs_with_its_fewest_and_most_refused() {
         // Between its bounds a protocol may need other settings, and then it says which.
         for nodes in [low, high] {
             if let Err(error) = of(nodes) {
-                assert!(error.message.as_str().len() > 20, "{} {nodes}: {error}", sheet.id);
+                assert!(error.message.as_str().len() > 20, "{} {nodes}: {error}", descriptor.id);
             }
         }
-        assert!(text::parse(&format!("protocol {}\n", sheet.id)).is_ok(), "{}", sheet.id);
+        assert!(text::parse(&format!("protocol {}\n", descriptor.id)).is_ok(), "{}", descriptor.id);
     }
 }

@@ -1,11 +1,11 @@
 //! Every shipped scenario is a preset, a lesson and a regression test: it runs as it says, and text, link and
 //! export all give back the same run.
 
-use consensus_playground::internals::model::action::Action;
-use consensus_playground::internals::scenario::link::{self, Link};
-use consensus_playground::internals::scenario::presets::{self, Preset};
-use consensus_playground::internals::scenario::{Language, Scenario, Step, text, transcript};
-use consensus_playground::internals::timeline::{BranchId, Moment, Timeline};
+use consensus_playground::model::action::Action;
+use consensus_playground::scenario::link::{self, Link};
+use consensus_playground::scenario::presets::{self, Preset};
+use consensus_playground::scenario::{Language, Scenario, Step, text, transcript};
+use consensus_playground::timeline::{BranchId, Moment, Timeline};
 
 const MAIN: BranchId = BranchId(0);
 

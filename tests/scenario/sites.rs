@@ -1,12 +1,12 @@
 //! Sites: their lines, delays and failures, in texts, links, exports, sweeps and searches.
 
 use consensus_playground::api::Run;
-use consensus_playground::internals::experiments::sweep::sweep_seed_of;
-use consensus_playground::internals::model::action::ActionKind;
-use consensus_playground::internals::protocols::REGISTRY;
-use consensus_playground::internals::scenario::link::{self, Link};
-use consensus_playground::internals::scenario::{Scenario, text, transcript};
-use consensus_playground::internals::timeline::{BranchId, Timeline};
+use consensus_playground::experiments::sweep::sweep_seed_of;
+use consensus_playground::model::action::ActionKind;
+use consensus_playground::protocols::REGISTRY;
+use consensus_playground::scenario::link::{self, Link};
+use consensus_playground::scenario::{Scenario, text, transcript};
+use consensus_playground::timeline::{BranchId, Timeline};
 
 const SITES: &str = "site ireland n1 n2 n3 A\nsite canada n4 n5 B\nrtt ireland canada 73\n";
 const ELECTED: &str = "timeout n1 election\nrun 300\n";
@@ -163,7 +163,7 @@ fn a_sweep_keeps_the_sites_and_lets_them_fail() {
     for seed in 1..=4 {
         assert_eq!(sweep_seed_of(&scenario, seed, &[]).unwrap().failure, None);
     }
-    let off = [scenario.sheet().rule("session-dedup").unwrap()];
+    let off = [scenario.descriptor().rule("session-dedup").unwrap()];
     let mut failing =
         (1..=200).filter_map(|seed| sweep_seed_of(&scenario, seed, &off).unwrap().scenario);
     let found = failing.find(|run| text::print(run).contains("\nfail ")).unwrap();

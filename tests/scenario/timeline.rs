@@ -2,14 +2,14 @@
 //! or shared from any moment of any branch replays to exactly that run.
 
 use crate::common::{RAFT, actions, aimed, any_action, can_be_said, end, from_scratch};
-use consensus_playground::internals::model::action::{Action, ActionKind};
-use consensus_playground::internals::model::ids::{MessageId, NodeId};
-use consensus_playground::internals::page::session::{ActionRequest, Session};
-use consensus_playground::internals::scenario::bounds::STEPS_MAX;
-use consensus_playground::internals::scenario::text;
-use consensus_playground::internals::timeline::{BranchId, Moment, Timeline};
+use consensus_playground::model::action::{Action, ActionKind};
+use consensus_playground::model::ids::{MessageId, NodeId};
+use consensus_playground::scenario::bounds::STEPS_MAX;
+use consensus_playground::scenario::text;
+use consensus_playground::timeline::{BranchId, Moment, Timeline};
 use proptest::collection::vec;
 use proptest::prelude::*;
+use web::session::{ActionRequest, Session};
 
 const MAIN: BranchId = BranchId(0);
 
@@ -174,7 +174,7 @@ proptest! {
         let whole_end = session.timeline().world_at(here.branch, length).fingerprint();
         for whole in [true, false] {
             let link = session.link(whole).unwrap();
-            if link.len() > consensus_playground::internals::scenario::bounds::LINK_CHARS_MAX {
+            if link.len() > consensus_playground::scenario::bounds::LINK_CHARS_MAX {
                 continue;
             }
             let again = Session::from_link(&link)
@@ -355,7 +355,7 @@ fn a_run_too_long_for_a_link_says_so() {
 
 #[test]
 fn a_changed_text_keeps_the_workload_the_disks_and_the_rules_of_single_nodes() {
-    use consensus_playground::internals::page::session::Session;
+    use web::session::Session;
     let open =
         |header| Session::from_text(&format!("protocol written {header}\nrun 400\n")).unwrap();
     let election = open("election\ndisk n1 voted_for = 2\nwithout one-vote-a-term for n2");

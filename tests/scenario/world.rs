@@ -4,14 +4,14 @@
 use std::collections::BTreeMap;
 
 use crate::common::{act, aimed, all_messages, any_action, play, world};
-use consensus_playground::internals::model::action::ActionKind;
-use consensus_playground::internals::model::ids::{ClientId, Endpoint, MessageId, NodeId, RuleId};
-use consensus_playground::internals::model::operation::Operation;
-use consensus_playground::internals::protocols::REGISTRY;
-use consensus_playground::internals::world::bounds::{
+use consensus_playground::model::action::ActionKind;
+use consensus_playground::model::ids::{ClientId, Endpoint, MessageId, NodeId, RuleId};
+use consensus_playground::model::operation::Operation;
+use consensus_playground::protocols::REGISTRY;
+use consensus_playground::world::bounds::{
     CLOCK_MS_MAX, MESSAGES_MAX, OPERATIONS_MAX, RECEIVER_MESSAGES_MAX,
 };
-use consensus_playground::internals::world::{Refusal, Schedule, World};
+use consensus_playground::world::{Refusal, Schedule, World};
 use proptest::collection::vec;
 use proptest::prelude::*;
 

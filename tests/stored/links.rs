@@ -2,9 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
-use consensus_playground::internals::scenario::link::{Link, decode, encode};
-use consensus_playground::internals::scenario::{presets, text};
-use consensus_playground::internals::timeline::{BranchId, Moment, Timeline};
+use consensus_playground::scenario::link::{Link, decode, encode};
+use consensus_playground::scenario::{presets, text};
+use consensus_playground::timeline::{BranchId, Moment, Timeline};
 
 use super::is_recording;
 

@@ -1,8 +1,8 @@
 //! The scenario texts of the releases meet their expectations and reach their goals, and their names still
 //! open a scenario.
 
-use consensus_playground::internals::course::{validate_blocks, verify_blocks};
-use consensus_playground::internals::scenario::{presets, text, transcript};
+use consensus_playground::course::{validate_blocks, verify_blocks};
+use consensus_playground::scenario::{presets, text, transcript};
 
 use super::is_recording;
 use crate::common::tier::sample;

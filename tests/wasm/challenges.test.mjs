@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { openText, readChapter } from "../../xtask/picture.mjs";
 
-const read = (name) => readFileSync(new URL(`../../course/${name}`, import.meta.url), "utf8");
+const read = (name) => readFileSync(new URL(`../../content/course/${name}`, import.meta.url), "utf8");
 const challenges = read("ORDER")
   .trim()
   .split("\n")

@@ -17,7 +17,7 @@ function filesOf(folder, name) {
  * @type {{where: string, english: string, chinese: string}[]}
  */
 const sentences = [];
-for (const file of filesOf("words/zh/", /\.json$/)) {
+for (const file of filesOf("pkg/words/zh/", /\.json$/)) {
   const { names, words } = JSON.parse(read(file));
   for (const [english, chinese] of [names, words].flatMap(Object.entries))
     sentences.push({ where: file, english, chinese });
@@ -29,7 +29,7 @@ for (const file of filesOf("www/locale/", /^zh.*\.js$/)) {
   for (const key of Object.keys(chinese))
     sentences.push({ where: `${file} ${key}`, english: english[key] ?? "", chinese: chinese[key] });
 }
-for (const file of [...filesOf("course/", /\.txt$/), ...filesOf("scenarios/", /\.txt$/), "docs/course.md"]) {
+for (const file of [...filesOf("content/course/", /\.txt$/), ...filesOf("scenarios/", /\.txt$/), "docs/course.md"]) {
   let english = "";
   for (const [at, line] of read(file).split("\n").entries()) {
     const [, words, zh, text] = /^\s*([a-z]+)(\.zh)? (.*)$/.exec(line) ?? [];

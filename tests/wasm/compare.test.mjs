@@ -1,4 +1,4 @@
-// The headline and the scene of a comparison. src/page/compare/tests.rs checks its runs.
+// The headline and the scene of a comparison. crates/web/src/compare/tests.rs checks its runs.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Playground, comparisonOf } from "../../pkg/node.js";

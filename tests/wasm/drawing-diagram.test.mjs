@@ -37,7 +37,7 @@ function draw(actions, { index = actions.length, zoom = 1, operations = [], flyi
   const page = {
     t: (key) => key,
     withNames: (text) => text,
-    run: { frame, sheet: { timers: [{ name: "election" }] } },
+    run: { frame, descriptor: { timers: [{ name: "election" }] } },
   };
   const records = () => ({
     diagram: (_, from, to) => Int32Array.from(rows.slice(from, to).flat()),

@@ -99,7 +99,7 @@ test("texts stay inside and apart, and the largest jump and the violation are na
           const largest = jumps.toSorted((a, b) => a.after - a.before - (b.after - b.before)).slice(-1);
           const required = ["violation label", "grid 100 label", ...largest.map(({ step }) => `jump ${step} share`)];
           const missing = required.filter((key) => !groupOf(scene, key));
-          assert.deepEqual([...sceneFaults(scene), ...missing], [], `${playground.sheet().id}, ${width} px`);
+          assert.deepEqual([...sceneFaults(scene), ...missing], [], `${playground.descriptor().id}, ${width} px`);
         }
   }
 });

@@ -118,7 +118,7 @@ export function faults(drawn, { mayTruncate = false } = {}) {
 export async function inChinese(playground) {
   await fetchWords("zh");
   const read = (path) => readFile(new URL(`../../${path}`, import.meta.url), "utf8");
-  const translator = (await translatorOf(read, playground.sheet().id)).forRun(playground);
+  const translator = (await translatorOf(read, playground.descriptor().id)).forRun(playground);
   const own = { translator, language: "zh" };
   return new Proxy(playground, {
     get: (target, name) => own[name] ?? (target[name] && ((...values) => translator.call(name, values))),
@@ -137,12 +137,12 @@ export const styleOf = ({ language = "en" }, options) => ({
 
 /** Lays out the present step. `known` has fields of the moment, and `input` has further input of the layout. */
 export function draw(playground, [width, height], { input, measurer = estimatedText, ...known } = {}) {
-  const { frame = frameOf(playground), about = playground.about(), sheet = playground.sheet() } = known;
+  const { frame = frameOf(playground), about = playground.about(), descriptor = playground.descriptor() } = known;
   const nowMs = (frame.cursor.nowMs + (playground.nextMs() ?? frame.cursor.nowMs)) / 2;
   const language = playground.language ?? "en";
   const t = (key, values) => translate(language, key, values);
   const style = { width, height, measurer, t, language };
-  const layout = layoutMoment({ playground, frame, about, sheet, nowMs, ...known }, style, input);
+  const layout = layoutMoment({ playground, frame, about, descriptor, nowMs, ...known }, style, input);
   return { ...layout, texts: textsOf(layout.scene) };
 }
 

@@ -45,10 +45,10 @@ test("exploring is asked for before anything happens, and so is telling a run", 
   assert.deepEqual([asked.kind, asked.code], ["part", "explore"]);
   install("part_explore");
   const found = search(`${RAFT}without vote-once-per-term\n`, "budget timers=2");
-  const missing = thrown(() => found.story());
+  const missing = thrown(() => found.counterexample());
   assert.deepEqual([missing.kind, missing.code], ["part", "more"]);
   install("part_more");
-  const { text, link, lines } = found.story();
+  const { text, link, lines } = found.counterexample();
   assert.equal(found.view().property, "election-safety");
   assert.equal(lines.length, 10);
   assert.match(text, /^expect violated election-safety$/m);
@@ -107,7 +107,7 @@ test("what is known to find a run goes into the form's fields and out of them ag
   for (const protocol of protocols) {
     const playground = Playground.fromText(`protocol ${protocol}\n`);
     const known = playground.knownCounterexamples();
-    const rules = playground.sheet().rules.map(({ id }) => id);
+    const rules = playground.descriptor().rules.map(({ id }) => id);
     const covered = new Set(known.map(({ entry }) => entry.rule));
     assert.deepEqual(
       rules.filter((rule) => !covered.has(rule)),

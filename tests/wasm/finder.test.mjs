@@ -8,7 +8,7 @@ import { UNCOVERED } from "../../www/features/scenarios/vocabulary.js";
 import { openPlayground } from "../../xtask/picture.mjs";
 
 const read = (path) => JSON.parse(readFileSync(new URL(`../../${path}`, import.meta.url), "utf8"));
-const [all, table] = [read("pkg/scenarios.json"), read("words/terms.json")];
+const [all, table] = [read("pkg/scenarios.json"), read("pkg/words/terms.json")];
 const scenarios = all.filter(({ unlisted }) => !unlisted);
 const entries = searchedEntries(table, runEntries(all, read("pkg/lessons.json")), read("pkg/search.json"));
 const subjects = table.families.flatMap((family) => family.subjects);
@@ -39,7 +39,7 @@ test("every subject's thumbnail is a step of one of its runs, without words and 
   }
   // Models without a figure of their own all get the same drawing.
   const hasFigure = ({ id, protocol }) =>
-    protocol !== "written" || /^show\(/m.test(readFileSync(`subjects/${id}/model.py`, "utf8"));
+    protocol !== "written" || /^show\(/m.test(readFileSync(`content/subjects/${id}/model.py`, "utf8"));
   const drawn = subjects.filter(hasFigure).map(({ id }) => id);
   const alike = drawn.filter((id) => drawn.some((other) => other !== id && thumbnails[other] === thumbnails[id]));
   assert.deepEqual(alike, [], `${alike} have the same thumbnail; choose another picture in subject.json`);
@@ -99,8 +99,8 @@ test("a name or a whole question finds its page first", () => {
 });
 
 test("of the public questions that have an answer, 85 % find it among the first three results", () => {
-  const rows = readdirSync("benches/questions")
-    .flatMap((name) => readFileSync(`benches/questions/${name}`, "utf8").trim().split("\n").slice(1))
+  const rows = readdirSync("tests/benches/questions")
+    .flatMap((name) => readFileSync(`tests/benches/questions/${name}`, "utf8").trim().split("\n").slice(1))
     .map((line) => line.split("\t"));
   for (const language of ["en", "zh"]) {
     const covered = rows.filter((row) => row[0] === language && row[4] !== "-");

@@ -15,7 +15,7 @@ test("every subject keeps its own figure with two to nine nodes and up to three 
         const playground = begun(picture.scenario, nodes, clients);
         if (!playground) continue;
         for (let step = 0; step < 3 * nodes; step++) playground.forward();
-        const known = { about: playground.about(), sheet: playground.sheet(), frame: frameOf(playground) };
+        const known = { about: playground.about(), descriptor: playground.descriptor(), frame: frameOf(playground) };
         for (const size of [LAPTOP, PHONE]) {
           const drawn = draw(playground, size, known);
           for (const fault of drawn.isFallback ? ["the figure has fallen back"] : faults(drawn))

@@ -17,7 +17,7 @@ for (const [folder, mark, file = "LICENSE"] of LIBRARIES) {
     const holders = readdirSync(new URL("../../pkg/", import.meta.url), { recursive: true })
       .filter((path) => path.endsWith(".js"))
       .filter((path) => read(`pkg/${path}`).includes(mark));
-    assert.ok(read("LICENSE-THIRD-PARTY").includes(licence), "run `node xtask/licences.mjs`");
+    assert.ok(read("pkg/THIRD-PARTY-LICENSES.txt").includes(licence), "run `node xtask/licences.mjs`");
     assert.ok(holders.length > 0, "no file of pkg/ holds it");
     for (const path of holders)
       assert.ok(read(`pkg/${path}`).startsWith("/*!") && read(`pkg/${path}`).includes(licence), path);

@@ -46,7 +46,7 @@ function show(playground) {
 }
 
 const SHOWN = [
-  "sheet",
+  "descriptor",
   "meters",
   "branches",
   "nextMs",
@@ -320,14 +320,14 @@ test("the inspector shows a node now and before the last action", () => {
 
 test("rules, checks and operations are told by their ids", () => {
   const playground = playing();
-  const sheet = playground.sheet();
+  const descriptor = playground.descriptor();
   assert.deepEqual(
     playground.rules().map((rule) => rule.id),
-    sheet.rules.map((rule) => rule.id),
+    descriptor.rules.map((rule) => rule.id),
   );
   assert.deepEqual(
     playground.checks().map((check) => check.id),
-    sheet.invariants.map((item) => item.id),
+    descriptor.invariants.map((item) => item.id),
   );
   assert.ok(playground.checks().every((check) => check.violated == null));
   playground.act({ type: "invoke", client: 0, operation: "append x 1" });

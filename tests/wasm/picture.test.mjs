@@ -137,7 +137,7 @@ test("a film has a step for each moment, in order, and stays within its bounds",
     });
     for (const at of [from, Math.floor((from + to) / 2), to]) {
       playground.seek(0, at);
-      const moment = { playground, frame: frameOf(playground), about: playground.about(), sheet: playground.sheet() };
+      const moment = { playground, frame: frameOf(playground), about: playground.about(), descriptor: playground.descriptor() };
       const said = captionOf(moment, { words, t }).text;
       assert.ok(steps[at - from].caption.startsWith(said), `${id} at ${at}`);
     }
@@ -204,7 +204,7 @@ test("a run of any length is filmed around its moment", () => {
 test("the README's animation is what the command draws today", (context) => {
   const folder = mkdtempSync(join(tmpdir(), "picture-"));
   context.after(() => rmSync(folder, { recursive: true }));
-  const [file, now] = ["docs/figure-8.svg", join(folder, "now.svg")];
+  const [file, now] = ["docs/generated/figure-8.svg", join(folder, "now.svg")];
   const command = "npm/cli.js render raft/figure-8 --animate --width 880 -o";
   execFileSync(process.execPath, [...command.split(" "), now], { cwd: root });
   assert.ok(readFileSync(now).equals(readFileSync(new URL(file, root))), `${file} is outdated; run cargo xtask update`);

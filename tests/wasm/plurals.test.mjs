@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { Playground } from "../../pkg/node.js";
 import { IS_ALL } from "./tier.mjs";
 
-const SUBJECTS = ["subjects", "subjects/archive"].flatMap((home) =>
+const SUBJECTS = ["content/subjects", "content/subjects/archive"].flatMap((home) =>
   readdirSync(home).filter((name) => existsSync(`${home}/${name}/model.py`)),
 );
 const [SIZES, STEPS] = IS_ALL ? [[1, 2, 3], 150] : [[1], 20];
@@ -29,7 +29,7 @@ function exercised(subject, nodes) {
   let text = `protocol written ${subject}\nnodes ${nodes}\nnetwork delay 10..30 loss 10%\nrun 400\n`;
   let playground = opened(text);
   if (!playground) return null;
-  const { operations, commands } = playground.sheet();
+  const { operations, commands } = playground.descriptor();
   const requests = operations.map(({ name, parts }) => `invoke A ${name}${" 7".repeat(parts.length)}`);
   const orders = commands.flatMap(({ name }) => [`command n1 ${name}`, `command n1 ${name} n${nodes}`]);
   for (const action of [...requests, ...orders, "crash n1", "restart n1"]) {

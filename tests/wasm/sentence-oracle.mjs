@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { inEnglish, inPhrases } from "../../www/i18n/phrase.js";
 import { CLIENT_BASE } from "../../www/core/types.js";
 import { flightsAt } from "../../www/drawing/flights.js";
-import { clauseFaults, factsOf } from "./written-oracle.mjs";
+import { clauseFaults, factsOf } from "./python-oracle.mjs";
 
 export const english = inEnglish;
 
@@ -21,7 +21,7 @@ export function sentenceAt(playground, index) {
   return sentence;
 }
 
-const wordsOf = (table) => JSON.parse(readFileSync(new URL(`../../words/zh/${table}.json`, import.meta.url))).words;
+const wordsOf = (table) => JSON.parse(readFileSync(new URL(`../../pkg/words/zh/${table}.json`, import.meta.url))).words;
 const CORE_WORDS = { ...wordsOf("common"), ...wordsOf("sentence") };
 const isQuoted = ({ template }, at) => template?.includes(`“{${at}}”`);
 

@@ -18,7 +18,7 @@ import {
 } from "./sentence-oracle.mjs";
 import { playOf, randomBelow, subjects } from "./subjects.mjs";
 import { IS_ALL } from "./tier.mjs";
-import { claimOf } from "./written-oracle.mjs";
+import { claimOf } from "./python-oracle.mjs";
 
 const SEED = Number(process.env.SENTENCE_SEED ?? 1);
 const [RUNS, STEPS] = IS_ALL ? [4, 200] : [1, 30];
@@ -32,7 +32,7 @@ const parts = JSON.parse(read("pkg/scenarios.json"))
   .map(({ id, protocol, part }) => ({ id: part, protocol, picture: { scenario: id } }));
 
 function randomAction(playground, below) {
-  const [{ nodes, clients }, { operations, commands, rules, timers }] = [playground.about(), playground.sheet()];
+  const [{ nodes, clients }, { operations, commands, rules, timers }] = [playground.about(), playground.descriptor()];
   const index = (count) => below(count || 1);
   const pick = (list) => list[index(list.length)];
   const [node, message] = [below(nodes), pick(flightsAt(playground.messages(), null))?.id];

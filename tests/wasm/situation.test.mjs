@@ -1,5 +1,5 @@
-// The situation after seeded random moves and faults in every subject: a stuck run stays stuck, and the repairs that the
-// sentence names work. Claims about writes and reads are checked by requests of the test's own.
+// The situation after seeded random moves and faults in every subject: a stuck run stays stuck, and the repairs that
+// the sentence names work. Claims about writes and reads are checked by requests of the test's own.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
@@ -87,21 +87,21 @@ function checkRun(id, seed) {
   situationOf(playground);
   assert.equal(playground.fingerprint(), before, "the experiments have changed the run");
   const { text, failure } = situationOf(playground, true);
-  const [name, source, sheet] = [`seed ${seed}: ${text}`, playground.text(), playground.sheet()];
+  const [name, source, descriptor] = [`seed ${seed}: ${text}`, playground.text(), playground.descriptor()];
   assert.ok(text, `${name} says nothing`);
   counts.runs++;
   const later = continued(source, `run ${LATER_MS}`);
   assert.equal(Boolean(situationOf(later).failure), Boolean(failure), `${name} Later: ${situationOf(later).text}`);
-  for (const request of requestsIn(text.replace(failure ?? "", ""), sheet))
+  for (const request of requestsIn(text.replace(failure ?? "", ""), descriptor))
     assert.ok(succeeds(later, request), `${name} (${request})`);
   if (!failure) return;
-  for (const request of requestsIn(failure, sheet)) assert.ok(!succeeds(later, request), `${name} (${request})`);
+  for (const request of requestsIn(failure, descriptor)) assert.ok(!succeeds(later, request), `${name} (${request})`);
   counts.stuck++;
   for (const lines of waysOut(playground, text)) {
     counts.repairs++;
     const repaired = continued(source, ...lines, `run ${LATER_MS}`);
     assert.notEqual(situationOf(repaired).failure, failure, `${name} (${lines})`);
-    for (const request of requestsIn(failure, sheet))
+    for (const request of requestsIn(failure, descriptor))
       assert.ok(succeeds(repaired, request), `${name} (${lines}, ${request})`);
   }
 }

@@ -25,7 +25,7 @@ test("nothing on the stage covers anything else, at any step of any scenario", (
     const playground = openPlayground(id);
     while (playground.cursor().length < LIVE_ACTIONS && playground.forward());
     const { length } = playground.cursor();
-    const known = { about: playground.about(), sheet: playground.sheet() };
+    const known = { about: playground.about(), descriptor: playground.descriptor() };
     // Dots stand still whatever happens, and their runs are long.
     const stride = known.about.nodes > 24 ? Math.ceil(length / 3) : 1;
     for (let index = 0; index <= length; index += stride) {
@@ -66,7 +66,7 @@ test("any run can be drawn in lanes, with every message in flight on the stage",
   const found = [];
   for (const id of sample(ids)) {
     const playground = openPlayground(id);
-    const known = { about: playground.about(), sheet: playground.sheet(), view: "lanes" };
+    const known = { about: playground.about(), descriptor: playground.descriptor(), view: "lanes" };
     if (known.about.nodes > 9) continue;
     playground.seek(0, Math.ceil(playground.cursor().length * 0.8));
     for (const size of [LAPTOP, PHONE, OTHER_SIZES[1]]) {

@@ -4,7 +4,7 @@ import { flightsAt } from "../../www/drawing/flights.js";
 import { openText } from "../../xtask/picture.mjs";
 import { folder } from "./drawn.mjs";
 
-const { families } = JSON.parse(readFileSync(new URL("../../words/terms.json", import.meta.url), "utf8"));
+const { families } = JSON.parse(readFileSync(new URL("../../pkg/words/terms.json", import.meta.url), "utf8"));
 
 const ARCHIVED = readFileSync(new URL("../stored/links/frozen.txt", import.meta.url), "utf8");
 const isNew = ({ picture }) => !ARCHIVED.includes(`${picture.scenario} `);

@@ -7,7 +7,7 @@ export const IS_ALL = process.env.PLAYGROUND_ALL === "1";
 /** The options of a test that the short tier leaves out. */
 export const LARGE = { skip: !IS_ALL && "large" };
 
-const { families } = JSON.parse(readFileSync(new URL("../../words/terms.json", import.meta.url), "utf8"));
+const { families } = JSON.parse(readFileSync(new URL("../../pkg/words/terms.json", import.meta.url), "utf8"));
 const PICTURED = new Set(families.flatMap(({ subjects }) => subjects.map(({ picture }) => picture.scenario)));
 
 /** All of these scenarios or their ids; in the short tier, the one that the gallery pictures for each subject. */

@@ -22,10 +22,10 @@ async function translatorFor(protocol) {
 
 /** Plays on, and returns all that a Chinese page shows. */
 async function shown(playground) {
-  const translator = (await translatorFor(playground.sheet().id)).forRun(playground);
+  const translator = (await translatorFor(playground.descriptor().id)).forRun(playground);
   const all = [];
   const ask = (method, ...values) => all.push(`${method}: ${JSON.stringify(translator.call(method, values))}`);
-  ask("sheet");
+  ask("descriptor");
   for (let step = 0; step < STEPS && playground.forward(); step++) {
     for (const method of ["picture", "nodes", "clients", "last", "checks", "nextClause"]) ask(method);
     ask("label", playground.messages().at(-MESSAGE_STRIDE) ?? 0, true);
@@ -50,7 +50,7 @@ test("no subject translates a client's key or value", async () => {
   let tried = 0;
   for (const subject of subjects) {
     const empty = Playground.fromText(`${subject}\n`);
-    const { operations } = empty.sheet();
+    const { operations } = empty.descriptor();
     empty.free();
     if (operations.length === 0) continue;
     const { name, parts } = operations.find((it) => it.parts.length > 1) ?? operations[0];
@@ -92,7 +92,7 @@ def on_Hello(sender, kiwi):
 
 test("a name that an edit adds to an example stays, and the example's own names are translated", async () => {
   const added = 'kiwi = "plum", leader = "yes", heard_from = "no leader", ';
-  const source = read("subjects/lease/model.py").replace("memory(", `memory(${added}`);
+  const source = read("content/subjects/lease/model.py").replace("memory(", `memory(${added}`);
   const translator = await translatorFor("written");
   for (const term of ["heard from", "no leader"]) assert.notEqual(translator.translated(term), term);
   const text = await shown(Playground.fromText(`protocol written\nprogram\n${source}`));
@@ -104,7 +104,7 @@ test("a name that an edit adds to an example stays, and the example's own names 
 test("a sentence that an edit adds to an example stays, although another example has it", async () => {
   const sentence = "each node counts only once";
   assert.notEqual((await translatorFor("written")).translated(sentence), sentence);
-  const source = read("subjects/lease/model.py").replace("memory(", `memory(kiwi = "${sentence}", `);
+  const source = read("content/subjects/lease/model.py").replace("memory(", `memory(kiwi = "${sentence}", `);
   const text = await shown(Playground.fromText(`protocol written\nprogram\n${source}`));
   assert.match(text, new RegExp(`"name":"kiwi","value":"${sentence}"`));
 });
@@ -114,7 +114,7 @@ function assertTranslated(translator, playground, name) {
   const own = translator.forRun(playground);
   const kept = playground.sourceWords(0).filter((word) => own.translated(word) !== translator.translated(word));
   assert.deepEqual(kept, [], `${name}: ${kept}`);
-  assert.deepEqual(own.call("sheet", []).names, translator.names, name);
+  assert.deepEqual(own.call("descriptor", []).names, translator.names, name);
 }
 
 test("no text of an unedited example is taken for a user's", async () => {
@@ -133,7 +133,7 @@ test("no text of an example in a released link is taken for a user's", LARGE, as
   for (const line of files.flatMap((file) => read(`tests/stored/links/runs/${file}`).match(/^written.*/gm) ?? [])) {
     const [name, link] = line.split("\t");
     const playground = Playground.fromLink(link);
-    const [source, docstring] = [playground.program(), playground.sheet().source];
+    const [source, docstring] = [playground.program(), playground.descriptor().source];
     if (!sources.has(source) && translator.translated(docstring) !== docstring) {
       assertTranslated(translator, playground, name);
       sources.add(source);

@@ -1,4 +1,4 @@
-// Everything that the core says to people is said in Chinese: the sheets of all protocols, word by word, and
+// Everything that the core says to people is said in Chinese: the descriptors of all protocols, word by word, and
 // every sentence of every shipped scenario, by the same code as in the page.
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
@@ -21,7 +21,7 @@ const ACTIONS = 250;
 const MESSAGES = 20;
 const NUMBERS_OF_A_MESSAGE = 9;
 
-const table = (name) => JSON.parse(read(`words/zh/${name}.json`));
+const table = (name) => JSON.parse(read(`pkg/words/zh/${name}.json`));
 /** Each with the entries of the table that it includes. */
 const tables = new Map();
 for (const name of [...protocols, COMMON, "failures", "table", "why", "sentence", "readers"])
@@ -126,16 +126,16 @@ const codeOf = (program = "") => program.replace(/"""[^]*?"""|#.*/g, "");
  * protocol's text.
  */
 function notation(playground, text) {
-  const sheet = playground.sheet();
+  const descriptor = playground.descriptor();
   const lines = text.split("\n").filter((line) => !/^(title|about|note|#)/.test(line));
   // A Chinese note quotes the values of clients as they are.
   lines.push(...(text.match(/(?<=^note\.zh .*“)\w+(?=”)/gm) ?? []));
   lines.push(...codeOf(playground.program()).split("\n"));
   const names = [
-    ...sheet.messages.map(({ name }) => name),
-    ...sheet.operations.flatMap(({ name, parts }) => [name, ...parts]),
-    ...[sheet.rules, sheet.settings].flatMap((list) => list.map(({ id }) => id)),
-    ...sheet.commands.map(({ name }) => name),
+    ...descriptor.messages.map(({ name }) => name),
+    ...descriptor.operations.flatMap(({ name, parts }) => [name, ...parts]),
+    ...[descriptor.rules, descriptor.settings].flatMap((list) => list.map(({ id }) => id)),
+    ...descriptor.commands.map(({ name }) => name),
   ];
   const allowed = new Set([
     "Request",
@@ -170,25 +170,25 @@ function left(said, allowed) {
 test("every protocol has its table, and no other table is there", () => {
   assert.ok(protocols.length >= 12);
   assert.deepEqual(
-    readdirSync(new URL("words/zh/", root)).sort(),
+    readdirSync(new URL("pkg/words/zh/", root)).sort(),
     [...tables.keys()].map((name) => `${name}.json`).sort(),
   );
 });
 
-test("every sentence of every sheet stands in a table as a whole, and every id has a name", () => {
+test("every sentence of every descriptor stands in a table as a whole, and every id has a name", () => {
   const missing = new Set();
   const named = new Set();
   for (const protocol of protocols) {
     const [own, common] = [tables.get(protocol), tables.get(COMMON)];
     const known = new Set();
-    // Each text that ships for a protocol has a sheet of its own.
+    // Each text that ships for a protocol has a descriptor of its own.
     const texts = scenarios.filter((one) => one.protocol === protocol).map(({ text }) => /^protocol .*/m.exec(text)[0]);
-    const { designs } = JSON.parse(read("words/terms.json"));
+    const { designs } = JSON.parse(read("pkg/words/terms.json"));
     texts.push(...designs.filter((one) => one.protocol === protocol).map(({ id }) => `protocol ${protocol} ${id}`));
     for (const text of new Set([`protocol ${protocol}`, ...texts])) {
       const playground = Playground.fromText(`${text}\n`);
-      const sheet = playground.sheet();
-      for (const method of ["sheet", "about"]) {
+      const descriptor = playground.descriptor();
+      for (const method of ["descriptor", "about"]) {
         for (const { english: words } of textsIn(playground, [method])) {
           // The network's conditions are put together from parts, and are no sentence.
           if (words === playground.about().network) continue;
@@ -198,10 +198,10 @@ test("every sentence of every sheet stands in a table as a whole, and every id h
         }
       }
       for (const { id } of [
-        ...sheet.invariants,
-        ...sheet.rules,
-        ...sheet.settings,
-        ...sheet.commands.map(({ name }) => ({ id: name })),
+        ...descriptor.invariants,
+        ...descriptor.rules,
+        ...descriptor.settings,
+        ...descriptor.commands.map(({ name }) => ({ id: name })),
       ]) {
         known.add(id);
         if (!(id in own.names) && !(id in common.names)) missing.add(`${protocol}: the name of ${id}`);
@@ -243,7 +243,7 @@ test("every sentence of every scenario is said in Chinese, with nothing left of 
         );
       }
     };
-    hear("sheet");
+    hear("descriptor");
     hear("formulas");
     for (let action = 0; ; action++) {
       for (const call of calls(playground)) hear(...call);
@@ -292,10 +292,10 @@ test("every verdict on every scenario's history is said in Chinese", () => {
 });
 
 test("templates have the same holes on both sides, and nothing stands in a table in vain", () => {
-  const sources = ["src/", "crates/", "modules/", "www/", "course/", "subjects/"]
+  const sources = ["src/", "crates/", "www/", "content/course/", "content/subjects/"]
     .flatMap((folder) =>
       readdirSync(new URL(folder, root), { recursive: true })
-        .filter((name) => folder === "course/" || /\.(rs|js|py)$/.test(name))
+        .filter((name) => folder === "content/course/" || /\.(rs|js|py)$/.test(name))
         .map((name) => String(read(`${folder}${name}`))),
     )
     .map((source) => source.replace(/\\\n\s*/g, "").replaceAll("\\u{b7}", "·"));

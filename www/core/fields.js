@@ -1,4 +1,4 @@
-// A form as the core takes it (src/page/fields.rs): functions in its lazily loaded parts take no objects.
+// A form as the core takes it (crates/web/src/fields.rs): functions in its lazily loaded parts take no objects.
 
 /** @param {object} form values, lists of values, or lists of pairs */
 export const fieldsOf = (form) =>

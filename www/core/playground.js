@@ -1,4 +1,4 @@
-// A run in the core, as the page uses it. Each method is that of the generated class (src/page/wasm.rs), with two
+// A run in the core, as the page uses it. Each method is that of the generated class (crates/web/src/wasm.rs), with two
 // additions: a fetched module is installed when a call needs it, also after a panic, and the result is translated.
 
 import { Playground as Core, lastPanic, panicOnPurpose } from "../../pkg/consensus_playground.js";
@@ -7,21 +7,21 @@ import { fieldsOf } from "./fields.js";
 
 /**
  * @typedef {object} PageMethods methods that only the page uses, and that the package does not declare
- * @property {() => import("../../src/page/picture.js").Picture} picture
- * @property {(index: number) => import("../../src/page/sentence.js").StepSentence | null} sentence
+ * @property {() => import("../../crates/web/types/picture.js").Picture} picture
+ * @property {(index: number) => import("../../crates/web/types/sentence.js").StepSentence | null} sentence
  * @property {(from: number, to: number) => number | null} lastSignificant
  * @property {(from: number, stepsMax: number) => [index: number, ms: number][]} outlook
- * @property {() => import("../../src/page/sentence.js").Slide[]} slides
- * @property {(noteIndex: number) => import("../../src/page/picture.js").Callout[]} noteCallouts
+ * @property {() => import("../../crates/web/types/sentence.js").Slide[]} slides
+ * @property {(noteIndex: number) => import("../../crates/web/types/picture.js").Callout[]} noteCallouts
  * @property {() => number} titleStep
  * @property {() => string} nextClause
  * @property {() => number | null} nextEvent
- * @property {() => import("../../src/page/sites.js").SitesView} sites
- * @property {() => import("../../src/page/sessions.js").SessionsView | null} sessions
- * @property {() => import("../../src/page/sessions.js").Offer | null} orders
- * @property {(row: number) => import("../../src/page/sessions.js").AnomalyRow | null} anomalyRow
- * @property {(from: number, to: number) => import("../../src/page/steps.js").StepRow[]} stepRows
- * @property {() => import("../../src/page/steps.js").ListedNote[]} listedNotes
+ * @property {() => import("../../crates/web/types/sites.js").SitesView} sites
+ * @property {() => import("../../crates/web/types/sessions.js").SessionsView | null} sessions
+ * @property {() => import("../../crates/web/types/sessions.js").Offer | null} orders
+ * @property {(row: number) => import("../../crates/web/types/sessions.js").AnomalyRow | null} anomalyRow
+ * @property {(from: number, to: number) => import("../../crates/web/types/steps.js").StepRow[]} stepRows
+ * @property {() => import("../../crates/web/types/steps.js").ListedNote[]} listedNotes
  * @property {(branch: number, index: number) => void} keepLaterSteps
  * @property {(step: number) => void} deleteStep
  * @property {(step: number, after: number) => void} moveStep
@@ -29,8 +29,8 @@ import { fieldsOf } from "./fields.js";
  * @property {(branch: number, index: number, form: string) => void} restoreNotes
  * @property {() => void} endHere
  * @property {() => boolean} hasPlay
- * @property {() => import("../../src/page/play.js").PlayView} play
- * @property {(isChinese: boolean) => import("../../src/page/play.js").SituationView} situation
+ * @property {() => import("../../crates/web/types/play.js").PlayView} play
+ * @property {(isChinese: boolean) => import("../../crates/web/types/play.js").SituationView} situation
  * @property {(id: string, index: number) => boolean} isLate
  * @property {(id: string) => void} makeMove
  * @property {(id: string) => string} solution

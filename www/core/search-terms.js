@@ -25,7 +25,7 @@ import { keptJson } from "./json-files.js";
  */
 
 /** @type {() => Promise<Terms>} */
-export const termTable = keptJson("words/terms.json");
+export const termTable = keptJson("pkg/words/terms.json");
 
 /** The name of a subject's source; empty for a built-in protocol. @param {Example} subject */
 export const sourceOf = ({ id, protocol }) => (id === protocol ? "" : id);

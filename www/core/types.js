@@ -1,28 +1,28 @@
-// The page's names for what the core hands over. The types are written from the Rust ones (src/page/types.rs); here is
-// only what the page adds to them, and the numbers of messages.
+// The page's names for what the core hands over. The types are written from the Rust ones (crates/web/src/types.rs);
+// here is only what the page adds to them, and the numbers of messages.
 
-/** Titles that nobody wrote in a language may be missing. @typedef {Partial<import("../../src/page/types.js").LanguageWords>} Words */
-/** @typedef {import("../../src/page/types.js").Field} Field */
-/** @typedef {import("../../src/page/types.js").LogCell} LogCell */
-/** @typedef {import("../../src/page/types.js").LogView} LogView */
-/** @typedef {import("../../src/page/types.js").NodeView} NodeView */
-/** @typedef {import("../../src/page/types.js").NextView} NextAction */
-/** @typedef {import("../../src/page/types.js").TimerFrame} TimerState */
-/** @typedef {import("../../src/page/types.js").NodeFrame} NodeState */
-/** @typedef {import("../../src/page/types.js").ClientFrame} ClientState */
-/** @typedef {import("../../src/page/types.js").CursorView} Cursor */
-/** @typedef {import("../../src/page/types.js").LastView} LastAction */
-/** @typedef {import("../../src/page/types.js").CheckState} Check */
-/** @typedef {import("../../src/page/types.js").RuleState} RuleState */
-/** @typedef {import("../../src/page/types.js").NoteView} Note */
-/** @typedef {import("../../src/page/types.js").LabelView} MessageLabel */
-/** @typedef {import("../../src/page/types.js").Tone} Tone */
-/** @typedef {import("../../src/page/types.js").MessageKind} MessageKind */
-/** @typedef {import("../../src/page/types.js").Quorum} Quorum */
-/** @typedef {import("../../src/page/types.js").Formula} Formula */
-/** @typedef {import("../../src/page/types.js").Meter} Meter */
-/** @typedef {import("../../src/page/types.js").About} About */
-/** @typedef {import("../../src/page/types.js").MetricsView} Metrics */
+/** Titles that nobody wrote in a language may be missing. @typedef {Partial<import("../../crates/web/types/types.js").LanguageWords>} Words */
+/** @typedef {import("../../crates/web/types/types.js").Field} Field */
+/** @typedef {import("../../crates/web/types/types.js").LogCell} LogCell */
+/** @typedef {import("../../crates/web/types/types.js").LogView} LogView */
+/** @typedef {import("../../crates/web/types/types.js").NodeView} NodeView */
+/** @typedef {import("../../crates/web/types/types.js").NextView} NextAction */
+/** @typedef {import("../../crates/web/types/types.js").TimerFrame} TimerState */
+/** @typedef {import("../../crates/web/types/types.js").NodeFrame} NodeState */
+/** @typedef {import("../../crates/web/types/types.js").ClientFrame} ClientState */
+/** @typedef {import("../../crates/web/types/types.js").CursorView} Cursor */
+/** @typedef {import("../../crates/web/types/types.js").LastView} LastAction */
+/** @typedef {import("../../crates/web/types/types.js").CheckState} Check */
+/** @typedef {import("../../crates/web/types/types.js").RuleState} RuleState */
+/** @typedef {import("../../crates/web/types/types.js").NoteView} Note */
+/** @typedef {import("../../crates/web/types/types.js").LabelView} MessageLabel */
+/** @typedef {import("../../crates/web/types/types.js").Tone} Tone */
+/** @typedef {import("../../crates/web/types/types.js").MessageKind} MessageKind */
+/** @typedef {import("../../crates/web/types/types.js").Quorum} Quorum */
+/** @typedef {import("../../crates/web/types/types.js").Formula} Formula */
+/** @typedef {import("../../crates/web/types/types.js").Meter} Meter */
+/** @typedef {import("../../crates/web/types/types.js").About} About */
+/** @typedef {import("../../crates/web/types/types.js").MetricsView} Metrics */
 
 /**
  * An enum whose variants carry values: an object that has one of their names.
@@ -33,19 +33,19 @@
 /**
  * An error, of the core or of the page itself, which knows no line. `phrase` is the message with its parts.
  * @typedef {import("../i18n/phrase.js").Phrase} Phrase
- * @typedef {import("../../src/page/types.js").SessionError} SessionError
+ * @typedef {import("../../crates/web/types/types.js").SessionError} SessionError
  * @typedef {Omit<SessionError, "line" | "column"> & Partial<SessionError> & {phrase?: Phrase}} CoreError
  */
 
 /**
- * @typedef {import("../../src/page/types.js").Setting} SettingOfRust
+ * @typedef {import("../../crates/web/types/types.js").Setting} SettingOfRust
  * @typedef {Omit<SettingOfRust, "range"> & {range: OneOf<SettingOfRust["range"]>}} Setting
- * @typedef {import("../../src/page/types.js").Sheet} SheetOfRust
+ * @typedef {import("../../crates/web/types/types.js").Descriptor} DescriptorOfRust
  */
 
 /**
  * In another language than English with the letter of its periods, and with what ids are called.
- * @typedef {Omit<SheetOfRust, "settings"> & {settings: Setting[], letter?: string, names?: Record<string, string>}} Sheet
+ * @typedef {Omit<DescriptorOfRust, "settings"> & {settings: Setting[], letter?: string, names?: Record<string, string>}} Descriptor
  * @typedef {{id: string, protocol: string, protocolTitle: string, subject: string, part?: string, title: Words,
  *   about: Words, unlisted?: true}} ScenarioEntry
  * @typedef {{type: string, [key: string]: any}} Action
@@ -53,11 +53,11 @@
 
 /** @typedef {import("./playground.js").Playground} Playground */
 
-/** @typedef {{playground: Playground, sheet: Sheet, about: About, frame: Frame}} Run */
+/** @typedef {{playground: Playground, descriptor: Descriptor, about: About, frame: Frame}} Run */
 
 /**
  * The page's cache of one moment; `app.run.frame`.
- * @typedef {{cursor: Cursor, nodes: NodeState[], figure: import("../../src/page/picture.js").Picture, clients: ClientState[], messages: Int32Array,
+ * @typedef {{cursor: Cursor, nodes: NodeState[], figure: import("../../crates/web/types/picture.js").Picture, clients: ClientState[], messages: Int32Array,
  *   cuts: number[][], last: LastAction, note: Note|null, checks: Check[], rules: RuleState[],
  *   notableRulesOff?: number, next: NextAction|null, remark?: string}} Frame
  */

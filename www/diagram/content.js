@@ -40,7 +40,7 @@ const ICONS = {
 };
 const STATUS_CRASHED = 2;
 /** While a run grows, a query about the whole run is repeated only after this multiple of its duration. */
-export const COST_FACTOR = 20;
+const COST_FACTOR = 20;
 
 export class ContentReader {
   /** @type {{operations: Operation[], notes: import("../core/types.js").Note[], cut: number[]}} */
@@ -132,7 +132,7 @@ export class ContentReader {
       const message = messageOf(data, offset, action);
       if (message) found.messages.push(message);
       else if (code === Code.FIRE) {
-        found.timers.push({ step, node, text: source.run.sheet.timers[data[offset + B]]?.name ?? "" });
+        found.timers.push({ step, node, text: source.run.descriptor.timers[data[offset + B]]?.name ?? "" });
       } else if (code >= Code.CRASH && code <= Code.RESUME) {
         const former = found.outages.findLast((outage) => outage.node === node);
         if (former) former.to = Math.min(former.to, step);

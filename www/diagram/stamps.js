@@ -7,7 +7,7 @@ import { callCoreAsync } from "../core/engine.js";
 /** The steps around the present one whose stamps are shown. */
 const STEPS = 512;
 
-/** @param {import("../../src/page/types.js").LaneEvent[]} events @param {number} first the step of the first event @returns {Stamp[]} */
+/** @param {import("../../crates/web/types/types.js").LaneEvent[]} events @param {number} first the step of the first event @returns {Stamp[]} */
 const stampsOf = (events, first) =>
   events.flatMap(({ marks }, index) =>
     marks.flatMap(({ kind, node, numbers, cell }) => {

@@ -6,7 +6,7 @@ import type { StageSource } from "../stage/stage.js";
 
 /** A run, simulated or recorded. */
 export type DiagramSource = {
-  run: Pick<StageSource, "frame" | "sheet" | "selection" | "byHand"> & { hasSource?: boolean };
+  run: Pick<StageSource, "frame" | "descriptor" | "selection" | "byHand"> & { hasSource?: boolean };
   /** core/action-rows.js has the format of the actions. */
   records(): Pick<Playground, "diagram" | "statuses" | "operations" | "notes" | "branches" | "describe">;
   /** The time of the playhead. */

@@ -7,7 +7,7 @@ import { calloutCaption } from "./parts/callouts.js";
 import { addButtons } from "./parts/endpoint-buttons.js";
 
 /**
- * @import { Picture } from "../../src/page/picture.js"
+ * @import { Picture } from "../../crates/web/types/picture.js"
  * @import { Context, Input, Layout, Moment } from "./layouts/context.js"
  * @typedef {"figure" | "circle" | "lanes" | "protocol"} View with sites, "figure" shows their boxes, and "protocol"
  *   the figure that the run would have without them

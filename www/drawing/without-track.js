@@ -1,6 +1,6 @@
 // A figure without its strip of phases. The strip follows the latest request, and distracts from a run's outcome.
 
-/** @import { Part, Picture } from "../../src/page/picture.js" */
+/** @import { Part, Picture } from "../../crates/web/types/picture.js" */
 
 /** @template {{step: number | null}} T @param {T} item @returns {T} */
 const unnumbered = (item) => ({ ...item, step: null });

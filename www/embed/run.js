@@ -307,7 +307,7 @@ export class Player {
       ms: Math.floor(nowMs),
       playing: app.playback.playing,
       protocol: app.run.about.protocol,
-      title: app.words(app.run.about.title) || app.run.sheet.title,
+      title: app.words(app.run.about.title) || app.run.descriptor.title,
       // The caption is empty while the code of the sentences is being fetched.
       words: (app.said ?? app.caption.read()).text || app.words(app.run.note) || app.run.frame.last.text,
       action: app.run.frame.last.text,
@@ -460,7 +460,7 @@ export class Player {
 
   #showTitle() {
     const app = this.#app;
-    this.title.textContent = app.words(app.run.about.title) || app.run.sheet.title;
+    this.title.textContent = app.words(app.run.about.title) || app.run.descriptor.title;
   }
 
   #relabel() {

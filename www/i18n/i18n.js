@@ -137,7 +137,7 @@ export function lookUp(language, key, parameters) {
 /**
  * Words that came from the core in several languages.
  * @param {Language} language
- * @param {Partial<import("../../src/page/types.js").LanguageWords> | null | undefined} words
+ * @param {Partial<import("../../crates/web/types/types.js").LanguageWords> | null | undefined} words
  */
 export function pick(language, words) {
   // The callouts at the end of a note, such as ` @n5: It has the newest entry.`, belong to the figure.

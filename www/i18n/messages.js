@@ -1,6 +1,6 @@
 // Translates the core's English into Chinese, in the manner of gettext. The core gives the template and the values of
 // each text, "{0} voted for {1}"; the template is looked up, and each value is translated in turn. Tables are files
-// below words/, one for each protocol and one for all, fetched only for those who read Chinese.
+// below pkg/words/, one for each protocol and one for all, fetched only for those who read Chinese.
 //
 // Only the phrases in the core's answers are texts for people. Everything else is notation or data.
 
@@ -19,7 +19,7 @@ import { inEnglish, inPhrases } from "./phrase.js";
 
 /**
  * @typedef {object} Core the translator's part of a run in the core
- * @property {() => import("../../src/page/types.js").Sheet} sheet
+ * @property {() => import("../../crates/web/types/types.js").Descriptor} descriptor
  * @property {() => string[]} newUserWords
  * @property {(known: number) => string[]} sourceWords
  */
@@ -127,7 +127,7 @@ export class Translator {
     if (words.length === 0) return;
     this.#run.sourceWordsRead += words.length;
     // An example is recognised by its docstring. Its own texts are translated, and texts that an edit added are not.
-    const docstring = core.sheet().source;
+    const docstring = core.descriptor().source;
     const isExample = this.#sources && this.#words.has(docstring);
     const original = isExample ? this.#sources?.[checksum(docstring)]?.split(",") : undefined;
     const isAdded = (/** @type {string} */ word) => {
@@ -149,13 +149,13 @@ export class Translator {
     const answer = inPhrases(core.constructor, () => core[method](...values));
     if (typeof answer !== "object") return answer;
     this.#readUserWords(core);
-    return this.view(method === "sheet" ? this.#withNames(answer) : answer);
+    return this.view(method === "descriptor" ? this.#withNames(answer) : answer);
   }
 
-  /** Adds what only a translated sheet needs: the names of its ids, and the “t” of “T2”. @param {{period: Phrase}} sheet */
-  #withNames(sheet) {
+  /** Adds what only a translated descriptor needs: the names of its ids, and the “t” of “T2”. @param {{period: Phrase}} descriptor */
+  #withNames(descriptor) {
     const names = Object.entries(this.names).filter(([id]) => !this.#run.source.has(id.replaceAll("-", " ")));
-    return { ...sheet, names: Object.fromEntries(names), letter: inEnglish(sheet.period).slice(0, 1) };
+    return { ...descriptor, names: Object.fromEntries(names), letter: inEnglish(descriptor.period).slice(0, 1) };
   }
 
   /**
@@ -310,8 +310,8 @@ const tables = new Map();
 export function tableOf(name, textOf) {
   let table = tables.get(name);
   if (!table) {
-    table = textOf(`words/zh/${name}.json`).then(async (text) => {
-      if (text === null) throw new Error(`there is no words/zh/${name}.json`);
+    table = textOf(`pkg/words/zh/${name}.json`).then(async (text) => {
+      if (text === null) throw new Error(`there is no pkg/words/zh/${name}.json`);
       const own = JSON.parse(text);
       const base = own.includes && (await tableOf(own.includes, textOf));
       return { ...own, names: { ...base?.names, ...own.names }, words: { ...base?.words, ...own.words } };

@@ -1,7 +1,7 @@
 // Where the page's files are, and where its links lead. A bundle lies elsewhere than the sources, so it replaces this
 // module (xtask/bundle.mjs).
 
-/** The folder that holds pkg/, scenarios/, course/ and words/. */
+/** The folder that holds pkg/ and scenarios/. */
 export const ROOT = new URL("../../", import.meta.url);
 
 /** The address of a worker or a style sheet that is loaded later. @param {string} path below www/ */

@@ -2,7 +2,7 @@
 
 import { CLIENT_BASE } from "../core/types.js";
 
-/** @typedef {{frame: import("../core/types.js").Frame, sheet: {period: string}}} Source */
+/** @typedef {{frame: import("../core/types.js").Frame, descriptor: {period: string}}} Source */
 
 /**
  * @param {Pick<Source, "frame">} source
@@ -22,7 +22,7 @@ export const endpointId = (source, endpoint) =>
  * @param {Source} source
  * @param {number} node
  */
-export function nodeName(page, { frame, sheet }, node) {
+export function nodeName(page, { frame, descriptor }, node) {
   const { name, status, view, diskHeld, clockRate } = frame.nodes[node];
   const parts = [page.t("a11y.node", { name })];
   parts.push(
@@ -31,7 +31,7 @@ export function nodeName(page, { frame, sheet }, node) {
       : (frame.figure?.isDeclared && frame.figure.tiles[node]?.status[0]) || view.role,
   );
   if (status === "paused") parts.push(page.t("node.paused"));
-  if (sheet.period) parts.push(`${sheet.period} ${view.period}`);
+  if (descriptor.period) parts.push(`${descriptor.period} ${view.period}`);
   parts.push(...view.badges);
   if (diskHeld) parts.push(page.t("node.diskHeld"));
   if (clockRate !== 1000) parts.push(page.t("node.clock", { rate: clockRate / 1000 }));

@@ -1,4 +1,4 @@
-// The operations that a client offers: the operations of the protocol's sheet, their parts, and what
+// The operations that a client offers: the operations of the protocol's descriptor, their parts, and what
 // was written into each part last, offered again.
 
 import { lookUp } from "../i18n/i18n.js";
@@ -27,8 +27,8 @@ const FIRST_IN_BANK = { key: "a", value: "100", payer: "a", payee: "b", amount: 
 const nextRequests = new Map();
 
 /** The request that the form offers next. The first is a transfer in a bank, and otherwise a write. @param {RunPage} app */
-function nextRequest({ run: { about, sheet } }) {
-  const { operations } = sheet;
+function nextRequest({ run: { about, descriptor } }) {
+  const { operations } = descriptor;
   const withPart = (/** @type {string} */ part) => operations.find(({ parts }) => parts.includes(part));
   const isBank = withPart("payer") && operations.every(({ parts }) => parts.every((part) => part in FIRST_IN_BANK));
   const key = [about.protocol, ...operations.map(({ name }) => name)].join();
@@ -42,7 +42,7 @@ function nextRequest({ run: { about, sheet } }) {
 
 /** @param {RunPage} app @param {string} name */
 export function partsOf(app, name) {
-  return app.run.sheet.operations.find((operation) => operation.name === name)?.parts ?? [];
+  return app.run.descriptor.operations.find((operation) => operation.name === name)?.parts ?? [];
 }
 
 /** Empty where the protocol has no operation. @param {RunPage} app */

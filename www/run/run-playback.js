@@ -28,7 +28,7 @@ const NOT_READ = -2;
 export class RunPlayback extends Playback {
   /** True while a run that somebody has sent waits to be played. */
   #isInvited = false;
-  /** The steps that play round and round. @type {import("../../src/page/types.js").Lasso | null} */
+  /** The steps that play round and round. @type {import("../../crates/web/types/types.js").Lasso | null} */
   loop = null;
   /** True after Pause or a single step. A run also stands still at its end, at a violation, or after Undo. */
   isPausedByUser = false;

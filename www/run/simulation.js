@@ -10,8 +10,8 @@ import { plain } from "../core/names.js";
 export class Simulation {
   /** Null until a run is open. @type {Playground} */
   playground = /** @type {any} */ (null);
-  /** @type {import("../core/types.js").Sheet} */
-  sheet = /** @type {any} */ (null);
+  /** @type {import("../core/types.js").Descriptor} */
+  descriptor = /** @type {any} */ (null);
   /** @type {import("../core/types.js").About} */
   about = /** @type {any} */ (null);
   /** @type {import("../core/types.js").Frame} */
@@ -53,7 +53,7 @@ export class Simulation {
 
   /** The names of the protocol's ids, as a list. @param {string[]} ids */
   named(ids) {
-    return ids.map((id) => plain(id, this.sheet)).join(this.page.t("page.and"));
+    return ids.map((id) => plain(id, this.descriptor)).join(this.page.t("page.and"));
   }
 
   /** Keeps the present playground alive when another replaces it. */
@@ -76,13 +76,13 @@ export class Simulation {
       this.frame = /** @type {any} */ (null);
       return;
     }
-    this.sheet = playground.sheet();
+    this.descriptor = playground.descriptor();
     this.about = playground.about();
   }
 
   /** Reads everything anew, for example in another language. */
   reread() {
-    this.sheet = this.playground.sheet();
+    this.descriptor = this.playground.descriptor();
     this.about = this.playground.about();
     this.frame = frameOf(this.playground);
   }

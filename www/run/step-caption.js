@@ -9,7 +9,7 @@ import { authorText } from "./notes.js";
 /**
  * @import { Note, Playground } from "../core/types.js"
  * @import { CaptionContent } from "./caption.js"
- * @typedef {Pick<import("./run.js").Run, "playground" | "frame" | "about" | "sheet" | "note">} Source
+ * @typedef {Pick<import("./run.js").Run, "playground" | "frame" | "about" | "descriptor" | "note">} Source
  * @typedef {Pick<import("./page.js").Page, "words" | "t">} Texts
  */
 
@@ -32,7 +32,7 @@ function sentenceAt(playground, index) {
 }
 
 /** The core's sentence for the step that led to `index`. @type {(source: Source, texts: Texts, index: number) => CaptionContent} */
-export function sentenceCaption({ playground, sheet, frame }, texts, index) {
+export function sentenceCaption({ playground, descriptor, frame }, texts, index) {
   const sentence = sentenceAt(playground, index);
   if (!sentence) return { text: frame.last.text };
   const named = (/** @type {string | null} */ text) => withNames(playground, text ?? "");
@@ -45,14 +45,14 @@ export function sentenceCaption({ playground, sheet, frame }, texts, index) {
     pattern: sentence.isSignificant ? patternOf(sentence.text) : undefined,
     mood: sentence.violation ? "bad" : undefined,
     changes: sentence.changes.map((change) => ({ id: change.id, old: named(change.old), new: named(change.new) })),
-    rule: rule && chipOf(rule, sheet, texts),
+    rule: rule && chipOf(rule, descriptor, texts),
   };
 }
 
-/** @param {{id: string, isMissed: boolean}} rule @param {Source["sheet"]} sheet @param {Texts} texts */
-function chipOf({ id, isMissed }, sheet, texts) {
-  const text = sheet.rules.find((rule) => rule.id === id)?.text ?? "";
-  const label = texts.t(isMissed ? "caption.missedRule" : "caption.rule", { name: plain(id, sheet) });
+/** @param {{id: string, isMissed: boolean}} rule @param {Source["descriptor"]} descriptor @param {Texts} texts */
+function chipOf({ id, isMissed }, descriptor, texts) {
+  const text = descriptor.rules.find((rule) => rule.id === id)?.text ?? "";
+  const label = texts.t(isMissed ? "caption.missedRule" : "caption.rule", { name: plain(id, descriptor) });
   return { id, isMissed, label, text: isMissed ? texts.t("caption.missedRuleText", { text }) : text };
 }
 

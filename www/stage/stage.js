@@ -25,7 +25,7 @@ import { codeListeners, fetchCode } from "./lazy-code.js";
  * @typedef {object} StageSource the run that a stage shows
  * @property {Frame} frame null until a run is open
  * @property {Playground} [playground]
- * @property {Input["sheet"]} sheet
+ * @property {Input["descriptor"]} descriptor
  * @property {Selection} selection
  * @property {import("../drawing/figure.js").View} [view]
  * @property {Note | null} [note] callouts are shown only together with their note
@@ -90,7 +90,7 @@ export class Stage {
       if (!source.frame) return;
       // An image needs a name, and the name comes from the run.
       this.canvas.setAttribute("role", "img");
-      this.canvas.setAttribute("aria-label", page.t(label, { name: source.sheet.title }));
+      this.canvas.setAttribute("aria-label", page.t(label, { name: source.descriptor.title }));
     });
     page.on("theme", () => this.surface.recolour());
     page.on("overlay", (overlay) => this.setFocus({ overlay }));
@@ -189,7 +189,7 @@ export class Stage {
   /** @param {{width: number, height: number}} size */
   layOut(size) {
     const { page, source } = this;
-    const { frame, playground, sheet, view, selection, next, byHand: isManual } = source;
+    const { frame, playground, descriptor, view, selection, next, byHand: isManual } = source;
     if (!frame || size.width < 1 || size.height < 1) return null;
     const { language } = page;
     const figure = figureInView(source.note ? frame.figure : { ...frame.figure, callouts: [] }, view);
@@ -219,7 +219,7 @@ export class Stage {
     const input = {
       frame,
       figure,
-      sheet,
+      descriptor,
       selection,
       next,
       data,

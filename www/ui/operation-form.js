@@ -55,7 +55,7 @@ export class OperationForm {
   operationSelect() {
     return setOptions(
       this.#operation,
-      this.app.run.sheet.operations.map(({ name }) => [name, name]),
+      this.app.run.descriptor.operations.map(({ name }) => [name, name]),
     );
   }
 

@@ -7,7 +7,7 @@ import english from "../locale/en.steps.js";
 import "../run/sentences.js";
 
 /** @typedef {import("../run/run-page.js").RunPage} RunPage */
-/** @typedef {import("../core/search/search.js").Story} Story */
+/** @typedef {import("../core/search/search.js").Counterexample} Counterexample */
 
 addWords(english, () => import("../locale/zh.steps.js"));
 
@@ -35,17 +35,17 @@ export function eventWords(app, phrase) {
 /**
  * The reason for a step; empty where the run has none.
  * @param {RunPage} app
- * @param {Story} story
+ * @param {Counterexample} counterexample
  * @param {number} place of the step, from zero
  */
-export function reasonWords(app, story, place) {
-  const { reasons = [] } = story;
+export function reasonWords(app, counterexample, place) {
+  const { reasons = [] } = counterexample;
   if (!reasons[place]) return "";
   const { missed } = reasons[place];
   const sentences = [
-    app.translated(story.sentences?.[place] ?? "", () => false),
+    app.translated(counterexample.sentences?.[place] ?? "", () => false),
     missed.length > 0 && app.t("step.missed", { rules: app.run.named(missed) }),
-    needWords(app, story, place, 0),
+    needWords(app, counterexample, place, 0),
   ];
   return sentences.filter(Boolean).join(app.t("step.between"));
 }
@@ -53,7 +53,7 @@ export function reasonWords(app, story, place) {
 /**
  * Names the later step that needs a step.
  * @param {RunPage} app
- * @param {Story} story
+ * @param {Counterexample} counterexample
  * @param {number} place of the step, from zero
  * @param {number} before the number of steps that the reader counts before the first one
  */
@@ -67,16 +67,16 @@ function needWords(app, { reasons = [], lines }, place, before) {
 /**
  * Heads the sentence of each step with the reason for that step, as long as the found run stays open.
  * @param {RunPage} app
- * @param {Story} story
+ * @param {Counterexample} counterexample
  */
-export function narrate(app, story) {
+export function narrate(app, counterexample) {
   const { playground } = app.run;
   const tell = () => {
     if (app.run.playground !== playground) return off();
     const { branch, index } = app.run.frame.cursor;
-    const place = story.reasons?.findIndex(({ at }) => at === index) ?? -1;
+    const place = counterexample.reasons?.findIndex(({ at }) => at === index) ?? -1;
     if (app.playback.playing || branch !== 0 || place < 0) return;
-    app.run.showNote(needWords(app, story, place, index - place - 1));
+    app.run.showNote(needWords(app, counterexample, place, index - place - 1));
   };
   /** @type {() => void} */
   const off = app.on(["refresh", "play", "language"], tell);

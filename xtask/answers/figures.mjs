@@ -8,8 +8,8 @@ import { LANGUAGES, WORDS } from "./words.mjs";
 /**
  * @import { Figure } from "./parse.mjs"
  * @import { Language } from "./words.mjs"
- * @typedef {{path: string, width: number, height: number}} Image its path is below the pages' folder
- * @typedef {{wide: Image, narrow: Image, description: string}} Still
+ * @typedef {{width: number, height: number}} Size
+ * @typedef {{path: string, wide: Size, narrow: Size, description: string}} Still its path is below the pages' folder
  * @typedef {{run: string, picture: string, isExample: boolean}} Cell the files of a failing run, and whether that is
  *   also the page's first run
  * @typedef {import("../../npm/render/answer-figures.js").TableContent & {cells: (Cell | null)[]}} Table
@@ -52,6 +52,23 @@ const wordsIn = (svg) =>
     .replaceAll(/&(#?\w+);/g, (_, name) => ({ amp: "&", lt: "<", gt: ">", quot: '"' })[name] ?? "'")
     .replaceAll(/\s+/g, " ");
 
+/**
+ * An SVG that shows the drawing which suits its width: a media query in an image measures the image.
+ * @param {string} wide
+ * @param {string} narrow
+ */
+function inOneFile(wide, narrow) {
+  // Without a size of its own, a nested drawing fills the image.
+  const nested = (/** @type {string} */ svg, /** @type {string} */ id) =>
+    svg.replace(/ width="[\d.]+" height="[\d.]+"/, ` id="${id}"`);
+  const unlabelled = narrow.replace(/ aria-labelledby="[^"]*"/, "").replaceAll(/ id="(title|description)"/g, "");
+  const rules = `#narrow{display:none}@media (max-width:${WIDTHS.narrow + 100}px){#wide{display:none}#narrow{display:inline}}`;
+  return `<svg xmlns="http://www.w3.org/2000/svg">
+<style>${rules}</style>
+${nested(wide, "wide")}${nested(unlabelled, "narrow")}</svg>
+`;
+}
+
 /** @param {Figure} figure @param {Files} files */
 async function drawStill(figure, files) {
   const { kind, id, at, view } = figure;
@@ -61,18 +78,16 @@ async function drawStill(figure, files) {
   const drawn = {};
   let checked;
   for (const language of LANGUAGES) {
-    drawn[language] = {};
+    const pictures = {};
     for (const [size, width] of Object.entries(WIDTHS)) {
       const expectations = checked ? [] : claimsOf(figure, "expect");
-      const picture = await answerFigure(subject, { language, view, width, at: isRun && { index: at }, expectations });
-      checked ??= picture;
-      const path = `figures/${name}-${size}${WORDS[language].suffix}.svg`;
-      files.set(path, picture.svg);
-      Object.assign(drawn[language], {
-        [size]: { path, width, height: picture.height },
-        description: picture.description,
-      });
+      pictures[size] = await answerFigure(subject, { language, view, width, at: isRun && { index: at }, expectations });
+      checked ??= pictures[size];
     }
+    const { wide, narrow } = pictures;
+    const path = `figures/${name}${WORDS[language].suffix}.svg`;
+    files.set(path, inOneFile(wide.svg, narrow.svg));
+    drawn[language] = { path, wide, narrow, description: narrow.description };
   }
   return { drawn, words: wordsIn(checked.svg), unmet: checked.unmet };
 }

@@ -116,14 +116,14 @@ const linkTo = (answer, language) =>
  * Without scripts, Play opens the run in the playground.
  * @param {Figure} figure @param {Still} still @param {Language} language @param {number} place
  */
-function stillOf({ kind, id, at, view, address, caption }, { wide, narrow, description }, language, place) {
+function stillOf({ kind, id, at, view, address, caption }, { path, wide, narrow, description }, language, place) {
   const words = WORDS[language];
   const isRun = kind === "run";
   const data = isRun ? `data-scenario="${id}" data-view="${view}" data-point="${at}"` : `data-${kind}="${id}"`;
   const size = (/** @type {Still["wide"]} */ { width, height }) => `width="${width}" height="${height}"`;
   return `<figure ${data}>
 <figcaption><p>${caption.html}</p><a class="play" href="${inPlayground(address.replace(/&at=\d+/, ""), language)}">${isRun ? words.play : words.playComparison}</a></figcaption>
-<picture><source media="${PHONE}" srcset="${narrow.path}" ${size(narrow)}><img src="${wide.path}" ${size(wide)} alt="${escapeText(isRun ? caption.text : description)}" ${place === 0 ? 'fetchpriority="high"' : 'loading="lazy"'}></picture>
+<picture><source media="${PHONE}" srcset="${path}" ${size(narrow)}><img src="${path}" ${size(wide)} alt="${escapeText(isRun ? caption.text : description)}" ${place === 0 ? 'fetchpriority="high"' : 'loading="lazy"'}></picture>
 </figure>`;
 }
 

@@ -198,18 +198,18 @@ class Reader {
 }
 
 const ADDRESSES =
-  "`../index.html?scenario=RUN&at=STEP`, with `&view=lanes` if wanted, `../index.html?scenario=RUN&view=table`, " +
-  "`../compare.html?ready=NAME` or `../consistency.html`";
+  "`../../index.html?scenario=RUN&at=STEP`, with `&view=lanes` if wanted, `../../index.html?scenario=RUN&view=table`, " +
+  "`../../compare.html?ready=NAME` or `../../consistency.html`";
 
 /** @param {string} href @returns {Pick<Figure, "kind" | "id" | "at" | "view" | "address"> | null} */
 function targetOf(href) {
   const plain = href.replace(/[?&]lang=zh$/, "");
-  const common = { id: "", at: 0, view: "figure", address: plain.slice("../".length) };
-  if (plain === "../consistency.html") return { ...common, kind: "consistency" };
-  const [, comparison] = /^\.\.\/compare\.html\?ready=([\w-]+)$/.exec(plain) ?? [];
+  const common = { id: "", at: 0, view: "figure", address: plain.slice("../../".length) };
+  if (plain === "../../consistency.html") return { ...common, kind: "consistency" };
+  const [, comparison] = /^\.\.\/\.\.\/compare\.html\?ready=([\w-]+)$/.exec(plain) ?? [];
   if (comparison) return { ...common, kind: "compare", id: comparison };
   const [, id, at, view = "figure"] =
-    /^\.\.\/index\.html\?scenario=([\w/-]+)&(?:view=table|at=(\d+)(?:&view=(lanes))?)$/.exec(plain) ?? [];
+    /^\.\.\/\.\.\/index\.html\?scenario=([\w/-]+)&(?:view=table|at=(\d+)(?:&view=(lanes))?)$/.exec(plain) ?? [];
   if (!id) return null;
   return at ? { ...common, kind: "run", id, at: Number(at), view } : { ...common, kind: "table", id };
 }

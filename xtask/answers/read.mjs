@@ -1,4 +1,4 @@
-// Reads answers/ and checks that its files agree with each other.
+// Reads content/answers/ and checks that its files agree with each other.
 
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -13,7 +13,7 @@ import { LANGUAGES, WORDS } from "./words.mjs";
  * @typedef {{id: string, topic: Topic} & Record<Language, Text>} Answer
  */
 
-export const FOLDER = fileURLToPath(new URL("../../answers/", import.meta.url));
+export const FOLDER = fileURLToPath(new URL("../../content/answers/", import.meta.url));
 const TOPICS = "topics.json";
 
 /** @param {string} id @param {Language} language @param {string} extension */
@@ -26,7 +26,7 @@ export const readTopics = (folder = FOLDER) => JSON.parse(readFileSync(join(fold
 export function readAnswers(folder = FOLDER) {
   const ids = readTopics(folder).flatMap(({ answers }) => answers);
   const unlisted = readdirSync(folder).find((name) => name.endsWith(".md") && !ids.includes(name.split(".")[0]));
-  if (unlisted) throw new AnswerError(`answers/${unlisted}`, 1, `expected its name in answers/${TOPICS}`);
+  if (unlisted) throw new AnswerError(`content/answers/${unlisted}`, 1, `expected its name in content/answers/${TOPICS}`);
   return ids.map((id) => readAnswer(id, folder));
 }
 
@@ -36,11 +36,11 @@ export function readAnswer(id, folder = FOLDER) {
   const ids = topics.flatMap(({ answers }) => answers);
   const topic = topics.find(({ answers }) => answers.includes(id));
   if (!topic || ids.indexOf(id) !== ids.lastIndexOf(id))
-    throw new AnswerError(`answers/${TOPICS}`, 1, `expected “${id}” in exactly one topic`);
+    throw new AnswerError(`content/answers/${TOPICS}`, 1, `expected “${id}” in exactly one topic`);
   const [en, zh] = LANGUAGES.map((language) => {
     const name = fileName(id, language, "md");
-    if (!existsSync(join(folder, name))) throw new AnswerError(`answers/${TOPICS}`, 1, `answers/${name} is missing`);
-    const text = parseAnswer(readFileSync(join(folder, name), "utf8"), `answers/${name}`, language);
+    if (!existsSync(join(folder, name))) throw new AnswerError(`content/answers/${TOPICS}`, 1, `content/answers/${name} is missing`);
+    const text = parseAnswer(readFileSync(join(folder, name), "utf8"), `content/answers/${name}`, language);
     checkLinks(text, new Set(ids.filter((other) => other !== id).map((other) => fileName(other, language, "md"))));
     return text;
   });

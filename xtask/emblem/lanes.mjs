@@ -7,7 +7,7 @@ import { LAYER, periodColour } from "../../www/drawing/scene.js";
 import { ARROW, BOUNDS, DASH, FAINT, NODE, OUTLINE, addNode, addSign, cellsOf, signOf, spread } from "./symbols.mjs";
 
 /**
- * @import { Bar, Stamp } from "../../src/page/space-time.js"
+ * @import { Bar, Stamp } from "../../crates/web/types/space-time.js"
  * @import { Point } from "../../www/drawing/geometry.js"
  * @import { Emblem, Variant } from "../emblem.mjs"
  */

@@ -22,7 +22,7 @@ const HEAD = { w: 23, gap: 4 };
 const CELL = { gap: 4.5, maxHeight: 19, maxWidth: 36 };
 const COLUMNS_MAX = 5;
 
-/** @param {import("../../src/page/picture.js").Tile} tile */
+/** @param {import("../../crates/web/types/picture.js").Tile} tile */
 export const entriesOf = (tile) => partOf(tile, "log")?.entries ?? [];
 
 /** Each node's counts as bars, below their sum. @type {Variant} */

@@ -9,7 +9,7 @@ import { EMBLEM } from "../../www/features/scenarios/thumbnails.js";
 import "../../www/ui/more-icons.js";
 
 /**
- * @import { Entry, Tile, Track } from "../../src/page/picture.js"
+ * @import { Entry, Tile, Track } from "../../crates/web/types/picture.js"
  * @import { Point, Rect } from "../../www/drawing/geometry.js"
  * @import { Colour, SceneBuilder } from "../../www/drawing/scene.js"
  */

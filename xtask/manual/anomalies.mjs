@@ -1,7 +1,7 @@
 // The page's table of anomalies by isolation level, with a link to the run of each cell.
 import { Playground, shortenLink } from "./protocol-runs.mjs";
 
-/** @import { AnomalyRow, SessionsView } from "../../src/page/sessions.js" */
+/** @import { AnomalyRow, SessionsView } from "../../crates/web/types/sessions.js" */
 
 /**
  * @template T

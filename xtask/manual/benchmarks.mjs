@@ -1,10 +1,10 @@
-// The summary of benches/results.md, taken from its full tables so that the two cannot disagree.
+// The summary of tests/benches/results.md, taken from its full tables so that the two cannot disagree.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../replace.mjs";
 import { withGenerated } from "./generated.mjs";
 
-const RESULTS = "benches/results.md";
+const RESULTS = "tests/benches/results.md";
 
 /** `{ROW}` stands for the value in the row of that name. */
 const TABLE = `| what | result | method |

@@ -1,9 +1,10 @@
 // Builds the manual: `node xtask/manual/build.mjs OUT SITE_ROOT`. SITE_ROOT leads from OUT to the playground's
 // index.html: `../` for dist/manual, `../../` for pkg/manual. With `--check` after them it needs no mdBook, and only
-// compares the checksum that the last build left in OUT.
+// compares the checksum that the last build left in OUT. With `--posters`, each run gets a picture to show while it
+// loads. Only the site has those: in pkg/manual, every change of the drawing code would rewrite most pages.
 //
 // Links in docs/ are written for the repository, and some leave that folder. So mdBook gets a copy of the pages and of
-// the files that they link to, with the links adjusted. Each run in the copy gets its poster, from pkg/render/.
+// the files that they link to, with the links adjusted. Each run in the copy is checked, and becomes an element.
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
@@ -26,8 +27,6 @@ import { SUMMARY, chapters, placeOf, withLinks } from "./links.mjs";
 import { mdbook } from "./mdbook.mjs";
 
 const CHECKSUM = "checksum.txt";
-/** What posters are made of. Hashing these is much quicker than drawing. pkg/checksum.txt stands for the WebAssembly. */
-const POSTER_INPUTS = ["pkg/render", "pkg/checksum.txt", "pkg/subjects", "pkg/modules", "scenarios", "words"];
 /** The width of mdBook's column, and of that on a phone. */
 const POSTER = { width: 750, narrowWidth: 350 };
 
@@ -55,7 +54,7 @@ const replaceIn = (path, old, text) => writeFileSync(path, readFileSync(path, "u
 function target(page, file) {
   const folder = posix.dirname(placeOf(page));
   const isPlayground = /^[^/]+\.html$/.test(file);
-  const [, answer] = /^answers\/([^/]+)\.md$/.exec(file) ?? [];
+  const [, answer] = /^content\/answers\/([^/]+)\.md$/.exec(file) ?? [];
   const site = posix.join(posix.relative(folder, "."), siteRoot);
   if (!exists(file)) complain(`${page} links to ${file}; expected a file of the repository`);
   else if (isPlayground) return posix.join(site, file);
@@ -98,13 +97,13 @@ function hashOf(paths) {
   return hash.digest("hex");
 }
 
-const SCRIPTS = ["xtask/manual/build.mjs", "xtask/manual/mdbook.mjs"];
-const inputs = hashOf([book, ...[...SCRIPTS, ...POSTER_INPUTS].map((path) => join(root, path))]);
+const SCRIPTS = ["xtask/manual/build.mjs", "xtask/manual/mdbook.mjs", "npm/render/markdown.js", "npm/render/markup.js"];
+const inputs = hashOf([book, ...SCRIPTS.map((path) => join(root, path))]);
 const checksum = () => `${inputs}\n${hashOf([out])}\n`;
 
 if (flag === "--check") {
   if (readFileSync(join(out, CHECKSUM), "utf8") !== checksum())
-    complain(`${out} was not built from the present documents and drawing code; run \`cargo xtask update\``);
+    complain(`${out} was not built from the present documents; run \`cargo xtask update\``);
   process.exit();
 }
 
@@ -112,7 +111,8 @@ const { convertMarkdown } = await import("../../pkg/render/render.js");
 for (const page of pages) {
   const copy = join(book, "src", placeOf(page));
   const attributes = { lang: isChinese(page) ? "zh" : "en", theme: "auto" };
-  await convertMarkdown(readFileSync(copy, "utf8"), { ...POSTER, path: page, attributes, isOpening: true }).then(
+  const settings = { ...POSTER, path: page, attributes, isOpening: true, hasNoPosters: flag !== "--posters" };
+  await convertMarkdown(readFileSync(copy, "utf8"), settings).then(
     ({ text }) => writeFileSync(copy, text),
     (error) => complain(`error: ${error.message}`),
   );

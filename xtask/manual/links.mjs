@@ -35,10 +35,10 @@ export function linksOf(page, text = readFileSync(join(root, page), "utf8")) {
 /** The pages of the manual, as paths from the root. */
 export const chapters = () => linksOf(SUMMARY).map(({ file }) => file);
 
-/** A file's path in the book: `docs/a/b.md` is `a/b.md`, and `benches/README.md` is `benches/index.md`. @param {string} file */
+/** A file's path in the book: `docs/a/b.md` is `a/b.md`, and `tests/benches/README.md` is `benches/index.md`. @param {string} file */
 export const placeOf = (file) =>
   file
-    .replace(/^docs\//, "")
+    .replace(/^(docs|tests(?=\/benches))\//, "")
     .replace(/README\.md$/, "index.md")
     .replace(/^(ARCHITECTURE|CHANGELOG|CONTRIBUTING)/, (name) => name.toLowerCase());
 

@@ -11,7 +11,7 @@ setFlagsFromString("--no-wasm-dynamic-tiering --no-wasm-tier-up");
 export const { Playground, addModule, shortenLink } = await import("../../pkg/node.js");
 
 /**
- * @typedef {import("../../src/page/types.js").Sheet} Descriptor
+ * @typedef {import("../../crates/web/types/types.js").Descriptor} Descriptor
  * @typedef {Descriptor["rules"][number]} Rule
  * @typedef {{id: string, title: string, text: string}} Scenario
  *
@@ -56,7 +56,7 @@ export function protocols() {
       .filter(({ subject, part }) => (part ?? subject) === id)
       .map((entry) => ({ id: entry.id, title: entry.title.en, text: read(`scenarios/${entry.id}.txt`) }));
     const playground = Playground.fromText(`protocol ${after(scenarios[0].text, "protocol")[0]}`);
-    const descriptor = playground.sheet();
+    const descriptor = playground.descriptor();
     const source = playground.program() ?? "";
     playground.free();
     return { id, page, isPart: id !== whole, isExample: descriptor.id === "written", descriptor, source, scenarios };

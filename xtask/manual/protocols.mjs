@@ -34,7 +34,7 @@ function questions(protocol, answers) {
   const runs = new Set(protocol.scenarios.map(({ id }) => id));
   const items = answers
     .filter(({ en }) => en.figures.some(({ id }) => runs.has(id)))
-    .map(({ id, en }) => `- ${link(protocol, en.question, `answers/${fileName(id, "en", "md")}`)}`);
+    .map(({ id, en }) => `- ${link(protocol, en.question, `content/answers/${fileName(id, "en", "md")}`)}`);
   return items.length > 0 ? ["## Questions", items.join("\n")] : [];
 }
 

@@ -8,13 +8,13 @@ import { subjectPage } from "./links.mjs";
 export const readJson = (path) => JSON.parse(new TextDecoder().decode(readFileSync(join(root, path))));
 
 /** @type {import("../../www/core/search-terms.js").Terms} */
-export const gallery = readJson("words/terms.json");
+export const gallery = readJson("pkg/words/terms.json");
 
 export const subjects = gallery.families.flatMap((family) => family.subjects);
 
 /** @param {string} id @returns {{summary?: string, harms?: Record<string, {run: string, expect: string}>}} */
 export function declarationOf(id) {
-  const paths = ["subjects", "src/protocols", "modules"].map((home) => `${home}/${id}/subject.json`);
+  const paths = ["content/subjects", "src/protocols", "crates/modules"].map((home) => `${home}/${id}/subject.json`);
   return readJson(paths.find((path) => existsSync(join(root, path))) ?? paths[0]);
 }
 

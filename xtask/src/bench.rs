@@ -12,7 +12,7 @@ use crate::project::Project;
 use crate::setup;
 
 /// The file whose tables `--write` replaces, and between which lines.
-const RESULTS: &str = "benches/results.md";
+const RESULTS: &str = "tests/benches/results.md";
 const MARKER: &str = "<!-- figures -->";
 /// The mark for the cost of an action as clusters grow.
 const GROWTH_MARKER: &str = "<!-- growth -->";
@@ -25,7 +25,7 @@ const EXPLORE_MARKER: &str = "<!-- explore -->";
 /// The options of `cargo xtask bench`.
 #[derive(Args)]
 pub struct Options {
-    /// Replace the tables in benches/results.md.
+    /// Replace the tables in tests/benches/results.md.
     #[arg(long)]
     write: bool,
     /// Measure only runs, the page, embeds and the editor.
@@ -89,10 +89,13 @@ pub fn run(project: &Project, options: &Options) -> Result<()> {
     println!("\n== native ==");
     collect(cmd!(shell, "{core} --bench"), &mut figures)?;
     println!("\n== WebAssembly in Node ==");
-    collect(cmd!(shell, "node benches/wasm.mjs").env("ACTIONS_BINARY", actions), &mut figures)?;
+    collect(
+        cmd!(shell, "node tests/benches/wasm.mjs").env("ACTIONS_BINARY", actions),
+        &mut figures,
+    )?;
     println!("\n== the page in Chromium ==");
     for script in ["page", "embeds", "writing"] {
-        let page = cmd!(shell, "node benches/{script}.mjs")
+        let page = cmd!(shell, "node tests/benches/{script}.mjs")
             .env("CHROMIUM_PATH", &chromium)
             .env("PLAYGROUND_BINARY", project.binary("release"));
         collect(page, &mut figures)?;
@@ -123,7 +126,11 @@ fn tools(project: &Project, is_written: bool) -> Result<()> {
     for name in ["loading", "render", "why", "failures", "design-table", "sql", "programs"] {
         println!("\n== {name} ==");
         let marker = format!("<!-- {name} -->");
-        command_table(project, &format!("benches/{name}.mjs"), is_written.then_some(&marker))?;
+        command_table(
+            project,
+            &format!("tests/benches/{name}.mjs"),
+            is_written.then_some(&marker),
+        )?;
     }
     Ok(())
 }
@@ -132,32 +139,32 @@ fn tools(project: &Project, is_written: bool) -> Result<()> {
 fn modules(project: &Project, is_written: bool) -> Result<()> {
     println!("\n== modules, natively and in Chromium ==");
     let _browser = project.shell.push_env("CHROMIUM_PATH", setup::chromium(project)?);
-    command_table(project, "benches/modules.mjs", is_written.then_some("<!-- modules -->"))
+    command_table(project, "tests/benches/modules.mjs", is_written.then_some("<!-- modules -->"))
 }
 
 /// The cost of an action as clusters grow, natively and in Node: a table of its own.
 fn growth(project: &Project, is_written: bool) -> Result<()> {
     println!("\n== growing clusters, natively and in Node ==");
-    let script = "benches/growth.mjs";
+    let script = "tests/benches/growth.mjs";
     own_table(project, "actions", script, is_written.then_some(GROWTH_MARKER))
 }
 
 /// The cost of checking a history, natively and in Node: a table of its own.
 fn histories(project: &Project, is_written: bool) -> Result<()> {
     println!("\n== histories, natively and in Node ==");
-    let script = "benches/histories.mjs";
+    let script = "tests/benches/histories.mjs";
     own_table(project, "histories", script, is_written.then_some(HISTORIES_MARKER))?;
-    command_table(project, "benches/models.mjs", is_written.then_some("<!-- models -->"))
+    command_table(project, "tests/benches/models.mjs", is_written.then_some("<!-- models -->"))
 }
 
 /// The explorer's speed, natively, in Node and against another checker: a table of its own.
 fn explore(project: &Project, is_written: bool) -> Result<()> {
     println!("\n== exploring, natively and in Node ==");
-    let script = "benches/explore.mjs";
+    let script = "tests/benches/explore.mjs";
     own_table(project, "explore", script, is_written.then_some(EXPLORE_MARKER))?;
-    command_table(project, "benches/spin.mjs", is_written.then_some("<!-- spin -->"))?;
-    command_table(project, "benches/designs.mjs", is_written.then_some("<!-- designs -->"))?;
-    command_table(project, "benches/parallel.mjs", is_written.then_some("<!-- parallel -->"))
+    command_table(project, "tests/benches/spin.mjs", is_written.then_some("<!-- spin -->"))?;
+    command_table(project, "tests/benches/designs.mjs", is_written.then_some("<!-- designs -->"))?;
+    command_table(project, "tests/benches/parallel.mjs", is_written.then_some("<!-- parallel -->"))
 }
 
 /// The table of a script that takes turns with the program built from a benchmark, and between which
@@ -195,7 +202,7 @@ fn executable(project: &Project, bench: &str) -> Result<PathBuf> {
     let shell = &project.shell;
     // Dev-dependencies change the library's build, and the files of a cdylib have no hash in their names. In
     // one folder, this build and that of the release binary would replace each other for every table.
-    let messages = cmd!(shell, "cargo bench --no-run --locked --bench {bench}")
+    let messages = cmd!(shell, "cargo bench --no-run --locked --package benches --bench {bench}")
         .arg("--message-format=json-render-diagnostics")
         .env("CARGO_TARGET_DIR", project.target.join("benches"))
         .read()?;

@@ -31,9 +31,14 @@ use page::{Kind, Page};
 /// Paths below the folder, with `/` between names, and what is in the files.
 type Files = BTreeMap<String, Vec<u8>>;
 
-/// The files that programs import, and no page fetches.
-const FOR_PROGRAMS: [&str; 4] =
-    ["pkg/package.json", "pkg/consensus_playground.js", "pkg/node.js", "pkg/part_render.wasm"];
+/// The files that programs read, and no page fetches.
+const FOR_PROGRAMS: [&str; 5] = [
+    "pkg/sources.txt",
+    "pkg/package.json",
+    "pkg/consensus_playground.js",
+    "pkg/node.js",
+    "pkg/part_render.wasm",
+];
 
 /// The playground as one file.
 const SINGLE: &str = "consensus-playground.html";
@@ -109,7 +114,7 @@ fn write_from(
     for (name, content) in &files {
         shell.write_file(out.join(name), content)?;
     }
-    manual::build(project, &out.join(manual::FOLDER), "../")?;
+    manual::build_for_site(project, out)?;
     let bytes: usize = files.values().map(Vec::len).sum();
     println!("{} files of {bytes} bytes, and the manual, in {}", files.len(), out.display());
     Ok(())
@@ -125,7 +130,7 @@ fn make(
     let page = |path| Ok((path, shell.read_file(project.root.join(path))?));
     let pages = PAGES.into_iter().map(page).collect::<Result<Vec<_>>>()?;
     let mut parts = Files::new();
-    for name in ["pkg", "scenarios", "course", "words"] {
+    for name in ["pkg", "scenarios"] {
         let folder = if name == "pkg" { pkg.to_owned() } else { project.root.join(name) };
         for path in files_below(project, &folder)? {
             let below = Path::new(name).join(path.strip_prefix(&folder)?);
@@ -138,8 +143,7 @@ fn make(
                 || below.starts_with("pkg/render/")
                 || below.strip_prefix("pkg/").is_some_and(is_crate_file)
                 || below == "pkg/index.html"
-                || below.starts_with("pkg/modules/") && below.ends_with(".wasm")
-                || below.starts_with("scenarios/") && !below.contains('.');
+                || below.starts_with("pkg/modules/") && below.ends_with(".wasm");
             if !is_for_others {
                 parts.insert(below, shell.read_binary_file(&path)?);
             }

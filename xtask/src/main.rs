@@ -11,15 +11,12 @@ mod install;
 mod manual;
 mod modules;
 mod npm;
-#[path = "../../src/page/wasm/parts.rs"]
-mod parts;
 mod paths;
 mod pkg;
 mod project;
 mod release;
 mod scenarios;
 mod setup;
-mod split;
 mod subjects;
 mod test;
 mod update;
@@ -47,7 +44,7 @@ enum Command {
         /// Only bundle the page again, after a change to JavaScript or CSS. Compiles no Rust.
         #[arg(long)]
         page: bool,
-        /// Only build the nodes of modules/, which is enough for the command line.
+        /// Only build the nodes of crates/modules/, which is enough for the command line.
         #[arg(long, conflicts_with = "page")]
         modules: bool,
         /// Write the package to this folder instead of pkg/.
@@ -132,10 +129,7 @@ fn run(command: Command) -> Result<()> {
         Command::Update => update::run(&project),
         Command::Manual => manual::update(&project),
         Command::Parts { module, name } => {
-            let question = module.as_deref().zip(name.as_deref());
-            let question = question.map(|(module, name)| split::Question { module, name });
-            print!("{}", pkg::report(&project, question.as_ref())?);
-            Ok(())
+            pkg::compile::report(&project, &Vec::from_iter(module.into_iter().chain(name)))
         }
         Command::Dist { out, site } => {
             let site = site.or_else(|| project.site.clone());

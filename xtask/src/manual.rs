@@ -19,13 +19,14 @@ pub fn update(project: &Project) -> Result<()> {
     native::build_binary(project)?;
     let generate = cmd!(shell, "node xtask/manual/generate.mjs");
     generate.env("PLAYGROUND_BINARY", project.binary("debug")).quiet().run()?;
-    let (out, site_root) = (project.root.join("pkg").join(FOLDER), "../../");
+    let out = project.root.join("pkg").join(FOLDER);
+    let build = || cmd!(shell, "node xtask/manual/build.mjs {out} ../../").quiet();
     // Building needs mdBook, which can take minutes to install.
-    let check = cmd!(shell, "node xtask/manual/build.mjs {out} {site_root} --check");
-    check.quiet().ignore_stderr().run().or_else(|_| build(project, &out, site_root))
+    Ok(build().arg("--check").ignore_stderr().run().or_else(|_| build().run())?)
 }
 
-/// Builds the book into `out`, from where the relative address `site_root` leads to the playground.
-pub fn build(project: &Project, out: &Path, site_root: &str) -> Result<()> {
-    Ok(cmd!(project.shell, "node xtask/manual/build.mjs {out} {site_root}").quiet().run()?)
+/// Builds the book with its posters into the folder of a site.
+pub fn build_for_site(project: &Project, site: &Path) -> Result<()> {
+    let out = site.join(FOLDER);
+    Ok(cmd!(project.shell, "node xtask/manual/build.mjs {out} ../ --posters").quiet().run()?)
 }

@@ -1,13 +1,13 @@
-//! Builds the nodes of modules/ for pkg/modules/. They come first, because the core embeds one of them.
+//! Builds the nodes of crates/modules/ for pkg/modules/. They come first, because the core embeds one of them.
 
 use anyhow::{Result, ensure};
+use std::path::PathBuf;
 
 use crate::paths::Remap;
-use crate::pkg::{Files, cargo_build};
+use crate::pkg::Files;
+use crate::pkg::compile::cargo_for_browser;
 use crate::project::{Project, WASM};
 
-/// The licences of all dependencies, which xtask/licences.mjs writes.
-pub const LICENCES: &str = "LICENSE-THIRD-PARTY";
 const NAMES: [&str; 3] = ["raft-rs", "omnipaxos", "election"];
 /// The modules that links name by their hash, each with the checksum of its sources. Even a new
 /// version number changes a build, so the committed file is never replaced.
@@ -17,11 +17,18 @@ const RELEASED: [(&str, &str); 2] = [("omnipaxos", "2c4dc16f"), ("election", "2e
 pub fn make(project: &Project, remap: &Remap) -> Result<Files> {
     // The modules that stored links name are built too, which shows that these examples still link.
     // A search restores the whole memory for most steps, and the usual stack takes 1 MiB of it.
-    cargo_build(project, remap, "module", &packages(), &["-Clink-arg=-zstack-size=32768"])?;
-    let folder = project.target.join(WASM).join("module");
+    let packages = packages();
+    let command =
+        ["build", "--profile=module"].into_iter().chain(packages.iter().map(String::as_str));
+    cargo_for_browser(
+        project,
+        remap,
+        &Vec::from_iter(command),
+        &["-Clink-arg=-zstack-size=32768"],
+    )?;
     let mut files = Files::new();
     for name in NAMES {
-        let built = match RELEASED.iter().find(|(released, _)| *released == name) {
+        let path = match RELEASED.iter().find(|(released, _)| *released == name) {
             Some((_, expected)) => {
                 let found = checksum(project, name)?;
                 ensure!(
@@ -32,22 +39,28 @@ pub fn make(project: &Project, remap: &Remap) -> Result<Files> {
                 );
                 project.root.join(format!("pkg/modules/{name}.wasm"))
             }
-            None => folder.join(format!("module_{}.wasm", name.replace('-', "_"))),
+            None => built(project, name),
         };
-        files.insert(format!("modules/{name}.wasm"), project.shell.read_binary_file(built)?);
+        files.insert(format!("modules/{name}.wasm"), project.shell.read_binary_file(path)?);
     }
-    // The page's help shows this copy.
-    let licences = project.shell.read_binary_file(project.root.join(LICENCES))?;
-    files.insert("modules/LICENSES.txt".to_owned(), licences);
     Ok(files)
 }
 
 fn checksum(project: &Project, name: &str) -> Result<String> {
     let mut hasher = crc32fast::Hasher::new();
-    for path in project.files(&["crates/guest/src", &format!("modules/{name}"), ":!*.md"])? {
+    for path in project.files(&["crates/guest/src", &format!("crates/modules/{name}"), ":!*.md"])? {
         hasher.update(&project.shell.read_binary_file(path)?);
     }
     Ok(format!("{:08x}", hasher.finalize()))
+}
+
+/// The files in which Cargo has listed the sources of each module.
+pub fn dependency_lists(project: &Project) -> [PathBuf; 3] {
+    NAMES.map(|name| built(project, name).with_extension("d"))
+}
+
+fn built(project: &Project, name: &str) -> PathBuf {
+    project.target.join(WASM).join(format!("module/module_{}.wasm", name.replace('-', "_")))
 }
 
 /// The modules' packages, as arguments of Cargo.

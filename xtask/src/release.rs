@@ -8,7 +8,8 @@ use anyhow::{Context, Result, ensure};
 use std::path::{Path, PathBuf};
 use xshell::cmd;
 
-use crate::modules::{self, LICENCES};
+use crate::modules;
+use crate::pkg::LICENCES;
 use crate::project::{Project, WASM};
 use crate::setup::{self, runs};
 
@@ -34,7 +35,7 @@ fn licences(project: &Project) -> Result<()> {
     let tree = cmd!(shell, "cargo tree --locked -p consensus-playground {modules...} {targets...}")
         .args(["--edges=normal,no-proc-macro", "--prefix=none"])
         .read()?;
-    let listed = shell.read_file(LICENCES)?;
+    let listed = shell.read_file(format!("pkg/{LICENCES}"))?;
     let is_listed = |name: &str| listed.lines().any(|line| line.split(',').next() == Some(name));
     // Brackets follow a repeated crate, and the path of one of ours.
     let missing =

@@ -1,5 +1,5 @@
 //! The list of shipped scenarios that the page offers before it opens one: names and descriptions of
-//! `scenarios/<folder>/*.txt`, in the order of the file `ORDER` beside them. Their texts stay files
+//! `scenarios/<folder>/*.txt`, in the gallery's order. Their texts stay files
 //! of their own, fetched when they are opened. A folder is named after its protocol, or after the built-in
 //! module that its scenarios run.
 
@@ -10,38 +10,32 @@ use serde_json::{Map, Value, json};
 use xshell::Shell;
 
 use crate::project::Project;
-use crate::subjects::Subjects;
+use crate::subjects::{Subjects, code_folder};
 
 /// The list as JSON.
 pub fn list(project: &Project, subjects: &Subjects) -> Result<String> {
     let shell = &project.shell;
     let mut entries = Vec::new();
-    for folder in shell.read_dir(project.root.join("scenarios"))? {
-        if !folder.join("ORDER").is_file() {
-            continue;
-        }
-        let name = name(&folder)?;
-        let source = project.root.join("src/protocols").join(&name);
+    for (id, is_listed) in subjects.runs() {
+        let (folder, _) = id.split_once('/').context("an id has a folder")?;
+        let source = project.root.join(code_folder(folder));
         // A module's title is its name.
-        let title = if source.is_dir() { title_of(shell, &source)? } else { name };
-        for scenario in shell.read_file(folder.join("ORDER"))?.lines() {
-            entries.push(entry(shell, subjects, &folder, &title, scenario)?);
-        }
-        // These keep their addresses, and so their pages in the site.
-        for scenario in shell.read_file(folder.join("UNLISTED")).unwrap_or_default().lines() {
-            let mut entry = entry(shell, subjects, &folder, &title, scenario)?;
+        let title = if source.is_dir() { title_of(shell, &source)? } else { folder.to_owned() };
+        let mut entry = entry(shell, subjects, &id, &title)?;
+        // An unlisted scenario keeps its address, and so its page in the site.
+        if !is_listed {
             entry["unlisted"] = true.into();
-            entries.push(entry);
         }
+        entries.push(entry);
     }
     let lines: Vec<String> = entries.iter().map(Value::to_string).collect();
     Ok(format!("[\n{}\n]\n", lines.join(",\n")))
 }
 
-/// The name that people read, from the sheet in a protocol's folder.
+/// The name that people read, from the descriptor in a protocol's folder.
 fn title_of(shell: &Shell, folder: &Path) -> Result<String> {
     for file in
-        ["mod.rs", "sheet.rs"].map(|name| folder.join(name)).iter().filter(|it| it.is_file())
+        ["mod.rs", "descriptor.rs"].map(|name| folder.join(name)).iter().filter(|it| it.is_file())
     {
         let source = shell.read_file(file)?;
         if let Some((title, _)) =
@@ -53,22 +47,14 @@ fn title_of(shell: &Shell, folder: &Path) -> Result<String> {
     bail!("{} has no `title: \"…\"`", folder.display())
 }
 
-fn entry(
-    shell: &Shell,
-    subjects: &Subjects,
-    folder: &Path,
-    protocol_title: &str,
-    scenario: &str,
-) -> Result<Value> {
-    let text = shell
-        .read_file(folder.join(format!("{scenario}.txt")))
-        .with_context(|| format!("{}/ORDER names {scenario}", folder.display()))?;
+fn entry(shell: &Shell, subjects: &Subjects, id: &str, protocol_title: &str) -> Result<Value> {
+    let text = shell.read_file(format!("scenarios/{id}.txt"))?;
     // `protocol written pbft` is about `pbft`, and `protocol raft` about `raft`.
     let names = text.lines().find_map(|line| line.strip_prefix("protocol ")).unwrap_or_default();
     let model = names.split_whitespace().last().unwrap_or_default();
     let subject = subjects.whole_of(model);
     let mut entry = json!({
-        "id": format!("{}/{scenario}", name(folder)?),
+        "id": id,
         "protocol": names.split_whitespace().next(),
         "protocolTitle": protocol_title,
         "subject": subject,
@@ -91,9 +77,4 @@ fn words(text: &str, keyword: &str) -> Map<String, Value> {
     let words =
         languages.into_iter().filter_map(|(language, keyword)| Some((language, of(keyword)?)));
     words.map(|(language, words)| (language.to_owned(), words.into())).collect()
-}
-
-fn name(path: &Path) -> Result<String> {
-    let name = path.file_name().and_then(|name| name.to_str());
-    name.map(str::to_owned).with_context(|| format!("{} has no name", path.display()))
 }

@@ -19,13 +19,13 @@ use declaration::{DESIGNS, Declaration, Gallery, PART, UNLISTED};
 pub use examples::FETCHED;
 
 /// The protocol that runs Python models.
-const WRITTEN: &str = "written";
+const PYTHON: &str = "written";
 /// The models that have a successor. Stored scenarios still name them.
-const ARCHIVE: &str = "subjects/archive";
-const GALLERY: &str = "subjects/gallery.json";
+const ARCHIVE: &str = "content/subjects/archive";
+const GALLERY: &str = "content/subjects/gallery.json";
 /// The generated tables of counterexamples: of the models in Rust, and of those in Python.
 pub const COUNTEREXAMPLES: [&str; 2] =
-    ["src/explore/request/known_counterexamples.txt", "subjects/generated/counterexamples.txt"];
+    ["src/generated/counterexamples.txt", "src/generated/python_counterexamples.txt"];
 /// The line of such a table from which on the searches are large.
 const LARGER: &str = "== larger";
 
@@ -48,7 +48,7 @@ struct Subject {
 
 impl Subject {
     fn is_python(&self) -> bool {
-        self.protocol == WRITTEN
+        self.protocol == PYTHON
     }
 
     /// Its own id, or for a part that of its subject.
@@ -64,7 +64,7 @@ impl Subject {
 
     /// The folder of its runs, below scenarios/.
     fn run_folder(&self) -> &str {
-        if self.is_python() { WRITTEN } else { &self.id }
+        if self.is_python() { PYTHON } else { &self.id }
     }
 
     fn path(&self, file: &str) -> String {
@@ -98,19 +98,28 @@ impl Subjects {
         self.all.iter().find(|subject| subject.id == model).map_or(model, Subject::whole)
     }
 
-    /// The derived files outside pkg/, by their paths in the checkout.
+    /// The id of each scenario in the gallery's order, and whether the gallery lists it.
+    pub fn runs(&self) -> Vec<(String, bool)> {
+        runs::ordered(&self.all)
+    }
+
+    /// The files of src/generated/, by their paths in the checkout.
     pub fn lists(&self, shell: &Shell) -> Result<Files> {
-        let mut files = runs::lists(&self.all);
-        files.insert("words/terms.json".to_owned(), gallery::index(self)?.into());
+        let mut files = examples::for_native(shell, self)?;
         files.insert(COUNTEREXAMPLES[0].to_owned(), self.counterexamples(shell, false)?.into());
-        files.extend(translations::tables(shell, &self.all)?);
-        files.extend(examples::for_native(shell, self)?);
+        let listed = self.runs().into_iter().filter(|(_, is_listed)| *is_listed);
+        let ids = String::from_iter(listed.map(|(id, _)| id + "\n"));
+        let list = format!("# {}\n{ids}", notice("each subject.json"));
+        files.insert("src/generated/listed_scenarios.txt".to_owned(), list.into());
         Ok(files)
     }
 
-    /// The files from which the page reads Python models, by their names in pkg/.
+    /// The Python models, the gallery's index and the translations, by their names in pkg/.
     pub fn fetched(&self, shell: &Shell) -> Result<Files> {
-        examples::for_page(shell, self)
+        let mut files = examples::for_page(shell, self)?;
+        files.insert("words/terms.json".to_owned(), gallery::index(self)?.into());
+        files.extend(translations::tables(shell, &self.all)?);
+        Ok(files)
     }
 
     /// The subjects' tables as one, with the subject as a first column.
@@ -147,11 +156,11 @@ impl Subjects {
 fn discover(shell: &Shell) -> Result<Vec<Subject>> {
     let homes = [
         ("src/protocols", None),
-        ("modules", Some("wasm")),
-        ("subjects", Some(WRITTEN)),
-        (ARCHIVE, Some(WRITTEN)),
+        ("crates/modules", Some("wasm")),
+        ("content/subjects", Some(PYTHON)),
+        (ARCHIVE, Some(PYTHON)),
     ];
-    let mut taken = BTreeSet::from([WRITTEN, "wasm", examples::INDEX].map(str::to_owned));
+    let mut taken = BTreeSet::from([PYTHON, "wasm", examples::INDEX].map(str::to_owned));
     let mut all = Vec::new();
     for (home, protocol) in homes {
         for id in names_in(shell, home)? {
@@ -172,6 +181,11 @@ fn discover(shell: &Shell) -> Result<Vec<Subject>> {
         }
     }
     Ok(all)
+}
+
+/// The folder of a built-in protocol's code. Stored scenarios call the interpreter `written`.
+pub fn code_folder(protocol: &str) -> String {
+    format!("src/protocols/{}", if protocol == PYTHON { "python" } else { protocol })
 }
 
 /// The sorted names of a folder's entries, without hidden ones.

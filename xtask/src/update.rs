@@ -28,7 +28,7 @@ const SLOW_STAGES: [SlowStage; 3] = [
     SlowStage {
         name: "answers",
         inputs: &[
-            "answers",
+            "content/answers",
             "xtask/answers",
             "www/pages/answer",
             "www/ui/*.css",
@@ -36,7 +36,7 @@ const SLOW_STAGES: [SlowStage; 3] = [
             "pkg/checksum.txt",
             "pkg/subjects",
             "scenarios",
-            "words",
+            "pkg/words",
         ],
         outputs: &["q"],
         work: answers,
@@ -46,7 +46,7 @@ const SLOW_STAGES: [SlowStage; 3] = [
         inputs: &[
             "pkg/checksum.txt",
             "scenarios",
-            "subjects/*.py",
+            "content/subjects/*.py",
             "tests/common",
             "tests/scenario",
         ],
@@ -55,11 +55,13 @@ const SLOW_STAGES: [SlowStage; 3] = [
     },
     SlowStage {
         name: "manual",
-        // A page of the manual can link to almost any file, which is then copied. Its posters
-        // depend on pkg/, but not on the bundles for browsers.
+        // A page of the manual can link to almost any file, which is then copied. Its runs are
+        // checked with pkg/, but not with the bundles for browsers.
         inputs: &[
             ":!www",
-            ":!tests",
+            ":!tests/browser",
+            ":!tests/golden",
+            ":!tests/wasm",
             ":!q",
             ":!pkg/manual",
             ":!pkg/consistency",
@@ -131,7 +133,7 @@ fn animation(project: &Project) -> Result<()> {
         shell,
         "node npm/cli.js render raft/figure-8 --animate --width 880 -o {file}"
     ))?;
-    let files = [("docs/figure-8.svg".to_owned(), shell.read_binary_file(file)?)];
+    let files = [("docs/generated/figure-8.svg".to_owned(), shell.read_binary_file(file)?)];
     pkg::write_changed(project, &files.into(), &project.root)
 }
 

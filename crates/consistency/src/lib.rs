@@ -28,4 +28,4 @@ pub use model::{Availability, IMPLICATIONS, MODELS, Model, ModelInfo};
 pub use verdict::{Limits, Order, Progress, Verdict, Violation};
 
 /// The TypeScript declarations of the serialisable types in [`report`].
-pub const TYPES: &str = include_str!("types.d.ts");
+pub const TYPES: &str = include_str!("../types/types.d.ts");

@@ -19,7 +19,7 @@ fn the_types_are_those_of_rust() {
     types.visit::<Models>();
     types.visit::<PictureView>();
     types.visit::<Standing>();
-    types.check("src/types.d.ts");
+    types.check("types/types.d.ts");
 }
 
 /// The npm package does not declare what only the page uses.
@@ -27,5 +27,5 @@ fn the_types_are_those_of_rust() {
 fn the_type_of_a_preview_is_that_of_rust() {
     let mut types = Declared::default();
     types.visit::<Preview>();
-    types.check("src/preview.d.ts");
+    types.check("types/preview.d.ts");
 }

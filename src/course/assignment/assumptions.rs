@@ -52,7 +52,7 @@ fn functions(scenario: &Scenario) -> Vec<String> {
 /// The function name and the fairness of each action.
 fn actions(scenario: &Scenario) -> impl Iterator<Item = (String, Fairness)> {
     scenario.config.design().into_iter().flat_map(|design| {
-        let actions = scenario.sheet().commands.iter().enumerate().rev().take(design.actions);
+        let actions = scenario.descriptor().commands.iter().enumerate().rev().take(design.actions);
         actions.map(|(index, it)| {
             (format!("action_{}", it.name.replace('-', "_")), design.fairness(index))
         })

@@ -32,7 +32,7 @@ const STATES_MAX: u32 = 1_000_000;
 
 /// A task, with the teacher's solution or a student's answer in its gaps.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Assignment {
     /// Its name in the course, if it is part of one.
@@ -57,7 +57,7 @@ pub struct Assignment {
 
 /// One search, and the end that it must come to.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Requirement {
     /// The line that asks for it.
@@ -145,7 +145,7 @@ pub fn read(source: &str) -> Result<Assignment, TextError> {
 /// Builds the scenario from the text alone, so that switches and settings of the page cannot change a
 /// verdict. Returns it as text, and opened.
 fn scenario(markup: &Markup<'_>, source: &str, task_line: u32) -> Parsed<(String, Timeline)> {
-    let mut whole = format!("protocol {}\n", crate::protocols::WRITTEN);
+    let mut whole = format!("protocol {}\n", crate::protocols::PYTHON);
     let mut places = vec![task_line];
     for Directive { number, keyword, value } in markup.all(&markup::OF_SCENARIO) {
         whole.push_str(&format!("{} {value}\n", keyword.replace("task", "about")));

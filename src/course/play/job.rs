@@ -5,7 +5,7 @@ use crate::model::action::ActionKind;
 use crate::world::World;
 
 /// One try of a job.
-pub(crate) struct Attempt {
+pub struct Attempt {
     /// The steps of the block, which have not been applied yet.
     pub actions: Vec<ActionKind>,
     conditions: Vec<String>,
@@ -19,7 +19,7 @@ pub(crate) struct Attempt {
 
 /// The `if` lines of a block without a goal, with their variables filled in. They say what its words say.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Statement(Vec<String>);
+pub struct Statement(Vec<String>);
 
 impl Statement {
     /// `None` if the conditions cannot be evaluated.

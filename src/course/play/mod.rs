@@ -2,9 +2,7 @@
 //!
 //! docs/moves-and-goals.md has the syntax. A challenge's goal is tracked as in the course, by [`Tracker`].
 
-#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod job;
-#[cfg(any(test, target_arch = "wasm32"))]
 mod late;
 mod moves;
 mod parse;
@@ -14,7 +12,7 @@ mod tests;
 use super::Words;
 use super::condition::{Assignment, Evaluator};
 use super::goal::Stop;
-pub(crate) use super::goal::Tracker;
+pub use super::goal::Tracker;
 use super::parse::at_line;
 use crate::scenario::run::Unfolding;
 use crate::scenario::{Scenario, TextError, text};
@@ -27,9 +25,8 @@ const SOLUTION_ACTIONS_MAX: u64 = 5_000;
 const SOLUTION_WORK_MAX: u64 = 10_000_000;
 
 /// The parsed blocks of a scenario.
-pub(crate) struct Play {
+pub struct Play {
     /// The scenario of the run, whose names the conditions and steps of jobs use.
-    #[cfg(any(test, target_arch = "wasm32"))]
     scenario: Scenario,
     /// The scenario from whose end the solutions begin.
     start: Scenario,
@@ -43,7 +40,7 @@ pub(crate) struct Play {
 
 /// A move, a challenge, a setback or a job.
 #[derive(Default)]
-pub(crate) struct Block {
+pub struct Block {
     pub id: String,
     line: u32,
     /// The title, the text of a setback, or the words for a job that works.
@@ -69,7 +66,6 @@ impl Block {
     }
 
     /// The rules that a challenge's solution switches off.
-    #[cfg(any(test, target_arch = "wasm32"))]
     pub fn rules_off(&self) -> Vec<String> {
         let rule = |step: &str| match step.split_whitespace().collect::<Vec<_>>()[..] {
             ["rule", id, "off", ..] => Some(id.to_owned()),
@@ -100,7 +96,6 @@ fn filled(words: &Words, fill: impl Fn(&str) -> String) -> Words {
 
 impl Play {
     /// The text of the first setback whose conditions hold at the present step.
-    #[cfg_attr(not(any(test, target_arch = "wasm32")), expect(dead_code, reason = "for the page"))]
     pub fn setback(&self, timeline: &Timeline) -> Option<Words> {
         let (state, mut evaluator) =
             ((timeline.scenario(), timeline.world()), Evaluator::default());
@@ -113,7 +108,6 @@ impl Play {
     }
 
     /// In each language, the longest text of a setback, with its variables unfilled.
-    #[cfg_attr(not(any(test, target_arch = "wasm32")), expect(dead_code, reason = "for the page"))]
     pub fn longest_setback(&self) -> Words {
         let longest = |text: fn(&Words) -> &String| {
             let texts = self.setbacks.iter().map(|setback| text(&setback.title));

@@ -15,8 +15,7 @@ const TRIAL_WORK_MAX: u64 = 200_000;
 pub(super) const EACH: &str = "each ";
 
 /// The state of a move's button.
-#[cfg_attr(not(any(test, target_arch = "wasm32")), expect(dead_code, reason = "for the page"))]
-pub(crate) struct Offer {
+pub struct Offer {
     pub title: Words,
     note: Words,
     /// Empty if the move is impossible now.

@@ -29,15 +29,8 @@ impl Play {
                 .error(phrase!("the blocks of a scenario have at most {0} lines", LINES_MAX));
         }
         let (moves, challenges, setbacks, jobs) = Default::default();
-        let mut play = Play {
-            #[cfg(any(test, target_arch = "wasm32"))]
-            scenario: scenario.clone(),
-            start,
-            moves,
-            challenges,
-            setbacks,
-            jobs,
-        };
+        let mut play =
+            Play { scenario: scenario.clone(), start, moves, challenges, setbacks, jobs };
         for (heading, body) in groups {
             play.add(heading, body)?;
         }

@@ -20,28 +20,30 @@ use crate::world::Schedule;
 // The purposes of a run's writes, as indices into `Baseline::writes`.
 const WARM_UP: usize = 0;
 const BEFORE_FAULT: usize = 1;
-/// One write for each site follows, then one that only copies of the run make, and then one more for each
-/// site.
+/// From this index on come one write for each site, one spare write that is made only in copies of the run,
+/// and a second write for each site.
 const DURING_FAULT: usize = 2;
 
-/// The wait for an acknowledgement during a prelude, in longest timeouts. A periodic check may need two.
+/// How long a write may wait for its acknowledgement during the lag or broken link before a fault, in
+/// multiples of the protocol's longest timeout. A periodic check may need two.
 const PRELUDE_TIMEOUTS: u64 = 3;
-/// The least wait for the other sites once one has written, in longest timeouts.
+/// The minimum wait for the other sites' writes after the first one succeeds, in multiples of the protocol's
+/// longest timeout.
 const STRAGGLER_TIMEOUTS: u64 = 4;
 
 /// The healthy cluster from which all rows of a seed start.
 pub(super) struct Baseline {
     pub seed: u32,
     pub leader: Option<NodeId>,
-    /// The nodes that keep the run's keys.
+    /// The nodes that store replicas of the keys that this run writes.
     pub shard: NodeSet,
-    /// For each site; `None` if its client cannot write.
+    /// For each site, its client's fastest way to write without a fault; `None` if the client cannot write.
     pub routes: Vec<Option<Route>>,
     run: Run,
     writes: Vec<Operation>,
-    /// The site that made the first write.
+    /// The index of the site whose client made the warm-up write.
     first_writer: usize,
-    /// A read's answer for an unwritten key; `None` if reads do not return writes even without a fault.
+    /// What a read of an unwritten key returns; `None` if reads do not return writes even without a fault.
     blank: Option<Outcome>,
 }
 
@@ -49,8 +51,9 @@ fn act(run: &mut Run, actions: Vec<ActionKind>) -> Result<(), Phrase> {
     actions.into_iter().try_for_each(|action| run.step(Step::Act(action)))
 }
 
-/// When a node of the site first stores a write that is under way. A prelude begins then, and not earlier,
-/// since a protocol may ask other sites before it writes.
+/// The number of simulator actions until a node of `site` first stores the pending `write`; `None` if none
+/// does in time. Lag or a broken link must begin only then, since a protocol may consult other sites before
+/// it writes.
 fn actions_until_stored(
     plan: &Plan,
     mut run: Run,
@@ -70,13 +73,14 @@ fn actions_until_stored(
     Ok(None)
 }
 
-/// The text is known only at the end of the run.
+/// Adds an empty note to the scenario as a placeholder. Its text is known only at the end of the run.
 fn reserve_note(run: &mut Run) -> Result<(), Phrase> {
     run.step(Step::Note(Language::En, String::new()))
 }
 
 impl Baseline {
-    /// `None` if no write succeeds. `variant` selects the keys, and `site` is where the leader should be.
+    /// Starts a healthy cluster and measures its write latencies; `None` if no write succeeds. `variant`
+    /// selects the keys, and `site` is where the leader should be.
     pub fn new(
         plan: &Plan,
         seed: u32,
@@ -98,7 +102,7 @@ impl Baseline {
         {
             return Ok(None);
         }
-        // Faults should meet periodic timers in different phases.
+        // Wait for a random time, so that over the seeds the fault meets periodic timers in different phases.
         let phase_ms = draw(seed.into(), Purpose::Workload, [0; 3]) % plan.timeout_ms;
         wait(&mut run, plan.timeout_ms + phase_ms)?;
         let route = |client: &_| best_route(&run, *client, &writes[BEFORE_FAULT], patience_ms);
@@ -111,7 +115,8 @@ impl Baseline {
         Ok(baseline.routes.iter().any(Option::is_some).then_some(baseline))
     }
 
-    /// The control experiment: reads must tell a write that was made from one that was not.
+    /// Checks that, without a fault, reads distinguish a written key from an unwritten one. If so, returns
+    /// the answer for an unwritten key.
     fn check_reads(&self, plan: &Plan) -> Result<Option<Outcome>, Phrase> {
         let read = |write| self.read(plan, &mut self.run.clone(), self.first_writer, write);
         let made = &self.writes[WARM_UP];
@@ -132,12 +137,13 @@ impl Baseline {
         site: usize,
         write: &Operation,
     ) -> Result<Option<Outcome>, Phrase> {
-        let Some(read) = read_of(run.world.sheet(), write) else { return Ok(None) };
+        let Some(read) = read_of(run.world.descriptor(), write) else { return Ok(None) };
         let call = call(run, plan.clients[site], self.entry(site), &read, plan.patience_ms())?;
         Ok(call.answer.map(|(outcome, _)| outcome))
     }
 
-    /// The node in a site that may acknowledge a write of that site's client. Distance does not decide here.
+    /// The node within `site` that may acknowledge a write of that site's client, regardless of latency;
+    /// `None` if there is none.
     fn local_entry(&self, plan: &Plan, site: usize) -> Option<NodeId> {
         let local = plan.sites[site].members.nodes().intersection(plan.replicas());
         match self.leader {
@@ -147,15 +153,15 @@ impl Baseline {
         }
     }
 
-    /// The preludes that can expose a write to the fault.
+    /// The kinds of lag and broken link to try before `fault`, to leave an acknowledged write unreplicated.
     pub fn preludes(&self, plan: &Plan, fault: Fault) -> Vec<Prelude> {
         let mut preludes = fault.preludes(plan);
         preludes.retain(|it| !plan.writes_once() && self.local_entry(plan, it.site()).is_some());
         preludes
     }
 
-    /// Continues a copy of the run with a fault. There is no trial if no write is acknowledged in the
-    /// prelude.
+    /// Continues a copy of the healthy run with the fault, more writes, the repair and reads. Returns the
+    /// outcome and the run. The outcome is `None` if no write is acknowledged during `prelude`.
     pub fn suffer(
         &self,
         plan: &Plan,
@@ -205,19 +211,19 @@ impl Baseline {
             trial.telling_step = run.world.step();
         }
         reserve_note(&mut run)?;
-        let (violation, sheet) = (run.world.violations().first(), run.world.sheet());
-        trial.violated = violation.map(|it| sheet.invariants[usize::from(it.invariant)].id);
+        let (violation, descriptor) = (run.world.violations().first(), run.world.descriptor());
+        trial.violated = violation.map(|it| descriptor.invariants[usize::from(it.invariant)].id);
         Ok((Some(trial), run))
     }
 
-    /// Makes the write that is most exposed to the fault: the affected site's own, or else the fastest.
-    /// Returns the writer's site.
+    /// Makes the last write before the fault, from the affected site if possible, or else from the site with
+    /// the lowest latency. Returns the index of the writer's site.
     fn write_before(&self, plan: &Plan, run: &mut Run, fault: Fault) -> Result<usize, Phrase> {
         let routes = self.routes.iter().enumerate();
         let ranked =
             routes.filter_map(|(site, it)| Some((fault.site() != Some(site), (*it)?, site)));
         let site = ranked.min().map_or(0, |(.., site)| site);
-        // The route was found by this very call, so it succeeds.
+        // This succeeds, because the route was found by making the same call from the same state.
         call(
             run,
             plan.clients[site],
@@ -228,7 +234,8 @@ impl Baseline {
         Ok(site)
     }
 
-    /// Makes a write during a prelude. Returns the writer's site, if the write is acknowledged.
+    /// Makes the last write before the fault while replication lags or a link is broken. Returns the index of
+    /// the writer's site if the write is acknowledged.
     fn write_exposed(
         &self,
         plan: &Plan,
@@ -248,9 +255,10 @@ impl Baseline {
         Ok(call.answer.map(|_| site))
     }
 
-    /// If several nodes claim to lead, lets each site write again, to its own claimant if it has one: the
-    /// earlier writes may have preceded the second leader, or have gone to that leader. Leaders that only
-    /// depose each other in turn are no rivals. Returns the acknowledged writes.
+    /// Tests for split brain. If several nodes claim to lead, each site writes again, to its own claimant if
+    /// it has one: the earlier writes may have preceded the second leader, or have gone to it. Leaders that
+    /// only depose each other in turn do not count as two primaries. Returns the acknowledged writes with
+    /// their sites.
     fn write_at_rival_primaries(
         &self,
         plan: &Plan,
@@ -301,7 +309,7 @@ impl Baseline {
             let first_ms = run.world.now_ms() - start_ms;
             complete(run, &mut calls, (2 * first_ms).max(STRAGGLER_TIMEOUTS * plan.timeout_ms))?;
         }
-        // Writes may succeed only until a lease ends or the fault is detected.
+        // Let the fault last for two timeouts: writes may succeed only until a lease ends or it is detected.
         run.run_until(start_ms + 2 * plan.timeout_ms)?;
         (trial.leader, trial.routes) = (plan.leader(&run.world), vec![None; plan.sites.len()]);
         let network = run.world.config().network;
@@ -309,7 +317,7 @@ impl Baseline {
         let spare = &self.writes[DURING_FAULT + plan.sites.len()];
         for (site, call) in sites.iter().copied().zip(&calls) {
             let Some((_, took_ms)) = call.answer else { continue };
-            // A put can be repeated, and then surely goes to the same shard.
+            // A put can be repeated with the same key, which guarantees that it goes to the same shard.
             let write = if plan.write_kind == PUT { &call.operation } else { spare };
             let origin = undecided.as_ref().unwrap_or(run);
             trial.routes[site] = best_route(origin, call.client, write, plan.patience_ms())?;
@@ -320,7 +328,8 @@ impl Baseline {
             let queue_ms = plan.longest_round_trip_ms().max(latency_ms / 2);
             let allowance_ms = if has_new_leader && !fault.has_detour(plan) { 0 } else { queue_ms };
             let usual_ms = before_ms.max(latency_ms + allowance_ms) + jitter_ms;
-            // Competing proposals delay each other even without a fault.
+            // Record no pause for a single-value protocol, whose proposals delay each other even without a
+            // fault.
             if took_ms > usual_ms && !plan.writes_once() {
                 trial.recovery_ms = Some(took_ms.min(trial.recovery_ms.unwrap_or(took_ms)));
             }
@@ -329,8 +338,8 @@ impl Baseline {
         Ok(calls)
     }
 
-    /// Removes the writes that a read returns. A stale read is no loss, so a missing write is read again
-    /// later, from every site.
+    /// Reads each write in `missing` back, and removes those that are found. A stale read is not a loss, so
+    /// the others are read again later from every site. Returns the reason if reads cannot decide.
     fn read_back(
         &self,
         plan: &Plan,

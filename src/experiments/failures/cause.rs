@@ -12,8 +12,8 @@ use super::writes::replicas_of;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::world::World;
 
-/// Explains the stalled site that reaches the most nodes, since that one had the best chance. `key` is that
-/// of an unanswered write.
+/// Explains why the blocked site that reaches the most nodes cannot write, since that site had the best
+/// chance. `key` is the key of an unanswered write. `None` if no site is blocked.
 pub(super) fn of(plan: &Plan, world: &World, trial: &Trial, key: &str) -> Option<Phrase> {
     let all = NodeSet::all(world.config().nodes);
     let reached_from =
@@ -24,7 +24,7 @@ pub(super) fn of(plan: &Plan, world: &World, trial: &Trial, key: &str) -> Option
     Some(explanation(plan, world, trial, stalled.map(reached_from).max_by_key(chance)?, key))
 }
 
-/// The first that fits, from the most fundamental.
+/// The most fundamental reason why a client that can reach only the nodes in `reached` cannot write.
 fn explanation(plan: &Plan, world: &World, trial: &Trial, reached: NodeSet, key: &str) -> Phrase {
     if reached.intersection(plan.replicas()).is_empty() {
         return phrase!("no replica is within reach");
@@ -71,14 +71,15 @@ fn no_quorum(plan: &Plan, world: &World, reached: NodeSet, key: &str) -> Option<
         }
         _ => return None,
     };
-    // The voters are the key's replicas, or else the first nodes.
+    // The voters are the key's replicas if there are `count` of those, and otherwise the first `count` nodes.
     let voters = Some(replicas_of(world, key)).filter(|it| it.len() == u32::from(count));
     let left = voters.unwrap_or(NodeSet::all(count)).intersection(reached).len();
     let needed = sizes.into_iter().filter(|size| *size > left).max()?;
     Some(phrase!("no quorum: {0} of {1}, needs {2}", left, count, needed))
 }
 
-/// The service is out of reach, or may not go on with so few replicas.
+/// The explanation if the coordination service is unreachable, or if fewer replicas remain than the settings
+/// require.
 fn no_service(plan: &Plan, world: &World, reached: NodeSet, leaders: NodeSet) -> Option<Phrase> {
     let service = plan.model.service?;
     if !reached.contains(SERVICE_NODE) {

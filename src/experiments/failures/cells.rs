@@ -1,4 +1,5 @@
-//! The answers of a row, in words. Each leads with the worst case, and says when that case arises.
+//! Writes the cells of one row of the table of failures. Each cell states the worst case first, and then when
+//! that case arises.
 
 use stdx::{Phrase, Say, phrase};
 
@@ -8,11 +9,11 @@ use super::table::{Cell, Measures, Mood, count};
 use super::trial::Trial;
 use super::words::{duration, gap, names, nodes_left, range};
 
-/// The trials of one row.
+/// The outcomes of all runs with one row's fault.
 pub(super) struct Runs<'a> {
     pub plan: &'a Plan,
     pub fault: Fault,
-    /// Those without a prelude.
+    /// The *plain* trials: those without lag or a broken link before the fault.
     pub plain: Vec<&'a Trial>,
     pub all: Vec<&'a Trial>,
     pub measures: &'a Measures,
@@ -42,14 +43,15 @@ impl Runs<'_> {
         self.plan.site_of(trial.first_leader)
     }
 
-    /// The first leaders' sites in the trials with a property.
+    /// The indexes of the sites that had the leader before the fault, in the trials for which `has` is true.
     fn homes(&self, has: &dyn Fn(&Trial) -> bool) -> Vec<usize> {
         let leads =
             |site: &usize| self.all.iter().any(|it| self.home(it) == Some(*site) && has(it));
         (0..self.plan.sites.len()).filter(leads).collect()
     }
 
-    /// Names the leaders' sites in the trials with a property, unless those are all.
+    /// A condition such as "if east leads" for the trials for which `has` is true; `None` if the leader's
+    /// site makes no difference.
     fn if_led_by(&self, has: &dyn Fn(&Trial) -> bool) -> Option<Phrase> {
         let homes = self.homes(has);
         let names = homes.iter().map(|site| self.plan.sites[*site].name.said());
@@ -57,7 +59,7 @@ impl Runs<'_> {
         (homes != self.homes(&|_| true)).then(|| phrase!("if {0} leads", either))
     }
 
-    /// Which of the plain trials have a property, unless all have.
+    /// Says in which plain trials `has` is true, as "if east leads" or "in 3 of 20 runs"; `None` if in all.
     fn share(&self, has: &dyn Fn(&Trial) -> bool) -> Option<Phrase> {
         let (runs, is_plain) = (count(&self.plain, has), |it: &Trial| it.prelude.is_none());
         let homes = self.homes(&|it| is_plain(it) && has(it));
@@ -72,7 +74,8 @@ impl Runs<'_> {
         }
     }
 
-    /// Names what preceded the fault, if no plain trial has the property.
+    /// A condition such as "after a broken link", if `has` is true only for trials with lag or a broken link
+    /// before the fault.
     fn after(&self, has: &dyn Fn(&Trial) -> bool) -> Option<Phrase> {
         let preludes = || self.all.iter().filter(|it| has(it)).map(|it| it.prelude);
         let is_link = |it: &Option<Prelude>| matches!(it, Some(Prelude::BrokenLink(..)));
@@ -86,7 +89,8 @@ impl Runs<'_> {
         }
     }
 
-    /// True if a prelude has stalled a site that writes in every plain trial.
+    /// True if some site cannot write in `trial`, although it can in every trial without earlier lag or a
+    /// broken link.
     fn is_exception(&self, trial: &Trial) -> bool {
         let always_writes = |site: usize| self.plain.iter().all(|it| it.routes[site].is_some());
         (0..self.plan.sites.len()).any(|site| trial.routes[site].is_none() && always_writes(site))
@@ -139,12 +143,12 @@ impl Runs<'_> {
         answer
     }
 
-    /// Why the sites that a trial's answer does not name cannot write.
+    /// The remark "elsewhere, …", which says why the remaining sites cannot write in `trial`.
     fn elsewhere(&self, trial: &Trial) -> Option<Phrase> {
         trial.cause.clone().map(|cause| phrase!("elsewhere, {0}", cause))
     }
 
-    /// The answer when the plain trials have different writers.
+    /// The cell for "Still writes?" when the plain trials differ in which sites can write.
     fn disagreement(&self) -> Cell {
         let (plan, plain, survivors) = (self.plan, &self.plain, self.plan.survivors(self.fault));
         let worst = plain.iter().min_by_key(|it| it.writers().len()).unwrap_or(&plain[0]);
@@ -210,12 +214,13 @@ impl Runs<'_> {
         }
     }
 
-    /// The sites that cannot write while others can: always, or else in some runs.
+    /// A remark that names the sites that cannot write while others can, in all runs ("stalled") or in some
+    /// ("may stall").
     fn waiting(&self) -> Option<Phrase> {
         let mut sites = self.plan.survivors(self.fault);
         let runs = |site: usize| count(&self.plain, |it| it.routes[site].is_some());
         let writing = self.plain.len() - count(&self.plain, stalls);
-        // The first answer has already said that a site that is cut off waits.
+        // Omit a site that is cut off: the "Still writes?" cell already says that it cannot write.
         sites.retain(|it| runs(*it) < writing && self.fault != Fault::CutOff(*it));
         Some(match sites.iter().map(|site| runs(*site)).max()? {
             0 => phrase!("{0}: stalled", names(self.plan, &sites)),
@@ -223,7 +228,7 @@ impl Runs<'_> {
         })
     }
 
-    /// The settings behind a pause. The two ends of a random timeout read as one range.
+    /// The timeout settings that determine the recovery time. A `-min` and `-max` pair is shown as one range.
     fn timeouts(&self) -> Vec<Phrase> {
         let timeouts = self.plan.model.timeouts(&self.plan.basis);
         let other_end =
@@ -240,7 +245,8 @@ impl Runs<'_> {
                 None => phrases.push(phrase!("{0} {1}", setting, duration(ms))),
             }
         }
-        // A client turns to a new leader at once, but to any other node only when it retries.
+        // Without a leader, a client tries another node only when it retries, so its retry interval matters
+        // too.
         if self.plain.iter().any(|it| it.recovery_ms.is_some() && it.first_leader.is_none()) {
             let retry_ms = self.plan.basis.config.client.retry_ms;
             phrases.push(phrase!("{0} {1}", "waiting retry", duration(retry_ms.into())));

@@ -11,10 +11,12 @@ use crate::scenario::expect::leader;
 use crate::world::{Status, World};
 use stdx::Phrase;
 
-/// A new leader may ignore requests until it is ready, so a client asks it this often.
+/// A new leader may ignore requests until it is ready, so a client asks it up to `LEADER_ASKS` times, at
+/// intervals of `LEADER_ASK_EVERY_MS` plus a round trip.
 const LEADER_ASKS: u32 = 5;
 const LEADER_ASK_EVERY_MS: u64 = 100;
-/// The most extra retries of one request. Each is a step, and a run must fit in a link.
+/// The maximum number of forced retries of one request. Each is a scenario step, and a run must fit in a
+/// shareable link.
 const EXTRA_RETRIES_MAX: u32 = 120;
 
 /// The nodes that have acted and the clients that have retried, since the set was last emptied.
@@ -37,23 +39,27 @@ pub(super) type Run = LoadedRun<Active>;
 pub(super) struct Call {
     pub client: ClientId,
     pub operation: Operation,
-    /// The node to which redirections led before the first retry.
+    /// The node that took the request: the last one to which the client was redirected before its first
+    /// retry.
     pub entry: NodeId,
     /// The successful answer, and the milliseconds since the first attempt.
     pub answer: Option<(Outcome, u64)>,
     start_ms: u64,
-    /// The index of the latest attempt.
+    /// The index of the latest attempt among the run's scheduled requests.
     request: usize,
     has_retried: bool,
     extra_retries: u32,
-    /// The reachable nodes that lead; `None` if the client needs no leader.
+    /// The reachable nodes known to consider themselves leader; `None` if the client does not follow a
+    /// leader.
     leaders: Option<EndpointSet>,
-    /// A new leader, when to ask it next, and how many more times.
+    /// A newly elected leader, the time in milliseconds at which to ask it next, and how many more times to
+    /// ask.
     asks: Option<(NodeId, u64, u32)>,
 }
 
 impl Call {
-    /// Schedules a request to `node`, or to the nearest replica if the client cannot reach that one.
+    /// Schedules a request to `node`. If that is `None` or unreachable, the nearest reachable replica gets
+    /// it.
     pub fn new(
         run: &mut Run,
         client: ClientId,
@@ -87,17 +93,18 @@ impl Call {
         }
     }
 
-    /// Makes the client turn to every successor of this leader.
+    /// Makes the client resend its request to each new leader that succeeds `leader`.
     pub fn following(self, leader: Option<NodeId>) -> Self {
         Call { leaders: leader.map(EndpointSet::of), ..self }
     }
 
-    /// The node that has answered, unless retries have gone to other nodes too.
+    /// The node that served the request; `None` if it is unanswered, or if retries may have reached other
+    /// nodes.
     pub fn server(&self) -> Option<NodeId> {
         (self.answer.is_some() && !self.has_retried).then_some(self.entry)
     }
 
-    /// Takes the answer, or repeats the request if it has failed.
+    /// Records the reply if the operation has succeeded, or schedules another attempt if it has failed.
     fn update(&mut self, run: &mut Run, active: EndpointSet) -> Result<(), Phrase> {
         let Some(record) = run.record(self.request) else { return Ok(()) };
         let rest_ms = match &record.completion {
@@ -116,7 +123,7 @@ impl Call {
             None if record.gave_up_step.is_some() => 0,
             None => return self.steer(run, active),
         };
-        // Backing off keeps a long stall within the steps of a link.
+        // Back off, so that a long outage does not add more steps than a shareable link can hold.
         let now_ms = run.world.now_ms();
         let backoff_ms = if rest_ms > 0 { (now_ms - self.start_ms) / 20 } else { 0 };
         let due_ms = now_ms + backoff_ms.max(rest_ms.into());
@@ -162,7 +169,8 @@ impl Call {
         world.client(self.client).map_or(self.entry, |client| client.contact)
     }
 
-    /// Retries go to the nodes in turn. Unlike a new request, they cannot make a write happen twice.
+    /// Makes the client retry until it contacts `node`, as retries go to the nodes in turn. Unlike a new
+    /// request, a retry cannot make a write happen twice.
     fn turn_to(&mut self, run: &mut Run, node: NodeId) -> Result<(), Phrase> {
         while self.extra_retries < EXTRA_RETRIES_MAX {
             self.extra_retries += 1;
@@ -213,7 +221,7 @@ fn run_while_open(
     Ok(())
 }
 
-/// Makes one call, and waits for at most `span_ms`.
+/// Sends one operation, and simulates until it succeeds or `span_ms` has passed.
 pub(super) fn call(
     run: &mut Run,
     client: ClientId,
@@ -226,16 +234,17 @@ pub(super) fn call(
     Ok(call)
 }
 
-/// A client's fastest way to write.
+/// The node through which a client writes fastest, with the latency of a write there.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Route {
     pub latency_ms: u64,
-    /// The part of the latency between the client and the node.
+    /// The part of `latency_ms` that is the round trip between the client and `node`.
     pub access_ms: u64,
     pub node: NodeId,
 }
 
-/// Tries a write in copies of a run: at the nearest replica, at the leader, and wherever these redirect.
+/// Finds the client's fastest way to write, by trying the write in copies of the run: at the nearest replica,
+/// at the leader, and wherever these redirect. `None` if none succeeds within `span_ms`.
 pub(super) fn best_route(
     run: &Run,
     client: ClientId,
@@ -267,7 +276,7 @@ pub(super) fn reaches(world: &World, client: ClientId, node: NodeId) -> bool {
         && !world.is_cut(Endpoint::Client(client), Endpoint::Node(node))
 }
 
-/// The mean round trip.
+/// The mean round-trip time between a client and a node, in milliseconds.
 fn round_trip_ms(world: &World, client: ClientId, node: NodeId) -> u64 {
     let (client, node) = (Endpoint::Client(client), Endpoint::Node(node));
     let links = [world.link(client, node), world.link(node, client)];

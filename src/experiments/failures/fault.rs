@@ -12,11 +12,11 @@ pub(super) enum Fault {
     LinkCut(usize, usize),
 }
 
-/// Trouble that begins before the last acknowledgement and ends with the fault. It exposes that write however
-/// short the round trips are.
+/// Network trouble that begins before the last write is acknowledged and ends when the fault occurs. It can
+/// keep that write from being replicated, however short the round trips are.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Prelude {
-    /// No copy leaves this site.
+    /// Replication lags: messages from the site with this index do not reach the other affected sites.
     Lag(usize),
     /// The link from the writer's site to another is broken, in both directions.
     BrokenLink(usize, usize),
@@ -27,7 +27,7 @@ fn cut(from: EndpointSet, to: EndpointSet) -> Option<ActionKind> {
         .then(|| ActionKind::Cut { from: from.into(), to: to.into() })
 }
 
-/// A site's members, without a service that stands for a quorum: the other sites have members of that too.
+/// A site's nodes and clients, except a coordination service that is modelled as replicated across all sites.
 fn own_members(plan: &Plan, site: usize) -> EndpointSet {
     plan.sites[site]
         .members
@@ -40,7 +40,7 @@ fn cut_link(plan: &Plan, one: usize, other: usize) -> Vec<ActionKind> {
 }
 
 impl Fault {
-    /// The rows of a table.
+    /// The faults for a deployment with this number of sites, one for each row of the table.
     pub fn all(sites: usize) -> Vec<Fault> {
         let cut_off = (0..sites).filter(|_| sites > 2).map(Fault::CutOff);
         let links =
@@ -69,7 +69,8 @@ impl Fault {
         matches!(self, Fault::LinkCut(..)) && !self.splits(plan)
     }
 
-    /// The service that the fault would take away, if its node did not stand for a quorum over all sites.
+    /// The coordination service's node, if it is in an affected site but is exempt from the fault because it
+    /// models a quorum across all sites.
     pub fn spared(self, plan: &Plan) -> Option<NodeId> {
         let service = plan.spanning_service()?;
         let is_hit = |site: usize| plan.sites[site].members.contains(service);
@@ -94,7 +95,8 @@ impl Fault {
 
     pub fn actions(self, plan: &Plan) -> Vec<ActionKind> {
         match self {
-            // The restart from its disk stands for the takeover by another member of the quorum.
+            // The service's node restarts from its disk at once, to model a takeover by another quorum
+            // member.
             Fault::Fails(site) => {
                 let failure = ActionKind::FailSite(site as u8);
                 [failure].into_iter().chain(self.spared(plan).map(ActionKind::Restart)).collect()
@@ -116,13 +118,14 @@ impl Fault {
 }
 
 impl Prelude {
-    /// The site whose client makes the exposed write.
+    /// The index of the site whose client writes during the lag or the broken link.
     pub fn site(self) -> usize {
         let (Prelude::Lag(site) | Prelude::BrokenLink(site, _)) = self;
         site
     }
 
-    /// Only links that the fault severs too are affected, so no held message arrives when the prelude ends.
+    /// The actions that start the lag or break the link. They cut only links that `fault` severs too, so no
+    /// delayed message arrives when the prelude ends.
     pub fn actions(self, plan: &Plan, fault: Fault) -> Vec<ActionKind> {
         let site = match self {
             Prelude::BrokenLink(site, other) => return cut_link(plan, site, other),
@@ -132,7 +135,7 @@ impl Prelude {
             Fault::LinkCut(one, other) => plan.sites[one].members.union(plan.sites[other].members),
             _ => plan.sites.members(),
         };
-        // Heartbeats to the service still pass, or else the lag would be one more partition.
+        // Heartbeats to the coordination service still pass, or else the lag would act as a partition.
         let service: EndpointSet = plan.service().map(Endpoint::Node).into_iter().collect();
         let from = plan.sites[site].members.without(service);
         let to = reached.without(from).without(service);

@@ -9,9 +9,9 @@ use crate::scenario::{MessageVerb, Selector, Step};
 use crate::world::{Status, World};
 use stdx::Phrase;
 
-/// The most leaders that are deposed in one run.
+/// The maximum number of times that a leader is cut off in one run to get a leader in the wanted site.
 const DEPOSITIONS_MAX: u32 = 12;
-/// The wait for a successor, in quarters of the longest timeout.
+/// How long to wait for a new leader to be elected, in quarters of the protocol's longest timeout.
 const SUCCESSION_QUARTERS: u32 = 16;
 
 /// The running nodes that consider themselves the leader.
@@ -34,7 +34,8 @@ pub(super) fn start(plan: &Plan, run: &mut Run, site: Option<usize>) -> Result<(
     depose_others(plan, run, wanted)
 }
 
-/// The run's first step stays that of the basis, so that the run has the same table.
+/// Fires the election timer of a node in `wanted`, and drops the messages of the original election. The run's
+/// first step stays as in `Plan::basis`, so that opening this run gives the same table.
 fn campaign_instead(run: &mut Run, wanted: NodeSet) -> Result<(), Phrase> {
     let timer_of = |node| Some((node, election_timer(&run.world, node)?.0));
     let Some((node, timer)) = wanted.iter().find_map(timer_of) else { return Ok(()) };
@@ -48,7 +49,8 @@ fn campaign_instead(run: &mut Run, wanted: NodeSet) -> Result<(), Phrase> {
     run.world.check(&timeout).map_or(Ok(()), |()| run.step(Step::Act(timeout)))
 }
 
-/// Former leaders stay cut off for as long as successors are found, or else the first of them might return.
+/// Cuts off leaders until a node in `wanted` leads, and then heals the network. Former leaders stay cut off
+/// as long as successors are found, or else one of them might be elected again.
 fn depose_others(plan: &Plan, run: &mut Run, wanted: NodeSet) -> Result<(), Phrase> {
     let mut deposed = NodeSet::default();
     for _ in 0..DEPOSITIONS_MAX {

@@ -1,5 +1,9 @@
 //! The table of failures: what happens to writes when a site fails or is cut off. Every entry is measured in
-//! runs; docs/sites.md describes the method.
+//! simulated runs; docs/sites.md describes the method.
+//!
+//! Each row is one fault. A *baseline* is a healthy cluster, and a *trial* continues a copy of it with a
+//! row's fault. A *prelude* is replication lag or a broken link just before the fault, to provoke the worst
+//! case.
 
 mod baseline;
 mod cause;
@@ -22,25 +26,25 @@ use stdx::{Phrase, Say, phrase};
 use crate::scenario::{Language, Scenario, Step};
 use baseline::Baseline;
 use fault::{Fault, Prelude};
-#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use models::subjects_with_a_table;
 use plan::Plan;
 pub use table::{Cell, Latencies, Row, Table};
 use trial::Trial;
 
-/// The default number of runs of each row.
+/// The default number of seeds with which each row's fault is simulated.
 pub const SEEDS: u32 = 20;
-/// The most runs of each row.
+/// The maximum number of seeds with which each row's fault is simulated.
 pub const SEEDS_MAX: u32 = 1000;
-/// The most seeds that are tried for one run, to find one with the wanted leader.
+/// The maximum number of seeds tried to start a cluster whose leader is in the wanted site.
 const ATTEMPTS: u32 = 4;
 
-/// The runs of one seed: a trial for each row. The first seed of each leader's site and shard has preludes
-/// too.
+/// The runs of one seed: a healthy cluster, continued with each row's fault. The first seed for each
+/// combination of leading site and shard also has runs with lag or a broken link before the fault.
 struct Sample {
     baseline: Baseline,
     cases: Vec<(Fault, Option<Prelude>)>,
-    /// For each case so far; `None` if its prelude let no write be acknowledged.
+    /// The outcome of each of `cases` run so far; `None` if no write was acknowledged during the case's
+    /// prelude.
     trials: Vec<Option<Trial>>,
 }
 
@@ -49,30 +53,31 @@ impl Sample {
         self.trials.iter().flatten().filter(move |trial| trial.fault == fault)
     }
 
-    /// The first of a fault's worst trials.
+    /// The trial of `fault` with the most severe outcome; the first if several are equal.
     fn worst(&self, fault: Fault) -> Option<&Trial> {
         self.trials(fault).rev().max_by_key(|trial| trial.severity())
     }
 }
 
-/// A table that is computed run by run.
+/// The incremental computation of a table of site failures, one simulated run at a time.
 pub struct Experiment {
     plan: Plan,
     seeds: u32,
     samples: Vec<Sample>,
-    /// The sample that lacks some trials.
+    /// The seed in progress, whose trials have not all been run yet.
     partial: Option<Sample>,
     /// The number of seeds with which no write succeeded even before the failure.
     unusable: u32,
-    /// The sites in which a leader has yet to be tried, the next one last.
+    /// The indexes of the sites that have yet to be tried as the leader's site, the next one last.
     untried: Vec<usize>,
 }
 
 impl Experiment {
-    /// Prepares `seeds` runs for each row. The worst cases are tried besides, however few the seeds are.
+    /// Prepares `seeds` runs for each row. However few those are, extra runs look for the worst case.
     ///
     /// # Errors
-    /// Why the scenario has no table.
+    ///
+    /// Fails if the scenario has no sites, if its protocol takes no writes, or if a site can get no client.
     pub fn new(scenario: &Scenario, seeds: u32) -> Result<Self, Phrase> {
         let (plan, seeds) = (Plan::new(scenario)?, seeds.clamp(1, SEEDS_MAX));
         Ok(Experiment {
@@ -85,7 +90,7 @@ impl Experiment {
         })
     }
 
-    /// True if both give the same table.
+    /// True if both experiments have the same setup and number of seeds, and so produce the same table.
     pub fn is_same(&self, other: &Experiment) -> bool {
         (&self.plan.basis, self.seeds) == (&other.plan.basis, other.seeds)
     }
@@ -104,7 +109,8 @@ impl Experiment {
         self.has_worst_cases() && self.seeds_used() >= self.seeds && self.partial.is_none()
     }
 
-    /// True once every leader's site and every shard has had its runs. Until then, a loss may be missing.
+    /// True once the runs with each site as leader and on each shard are complete. Until then, the table may
+    /// miss a lost write.
     pub(crate) fn has_worst_cases(&self) -> bool {
         let has_preludes = |it: &Sample| it.cases.len() > self.plan.faults.len();
         self.seeds_used() >= self.plan.samples_min
@@ -112,10 +118,11 @@ impl Experiment {
             && !self.partial.as_ref().is_some_and(has_preludes)
     }
 
-    /// Makes the next run, and returns its units of work.
+    /// Simulates the next run, and returns its cost in work units.
     ///
     /// # Errors
-    /// No write succeeds even without a failure, or a run reaches a bound.
+    ///
+    /// Fails if no write succeeds even without a fault, or if a run reaches a size limit.
     pub fn advance(&mut self) -> Result<u64, Phrase> {
         let stopped = |why: Phrase| phrase!("A run of the table ended early: {0}", why);
         let Some(Sample { baseline, cases, trials }) = &mut self.partial else {
@@ -132,7 +139,7 @@ impl Experiment {
         Ok(run.world.work())
     }
 
-    /// The sites that have led so far, that of the scenario's own leader first.
+    /// The indexes of the sites that have had the leader in some seed, in order of first appearance.
     fn leading_sites(&self) -> Vec<usize> {
         let mut sites = Vec::new();
         for site in self.samples.iter().filter_map(|it| self.plan.site_of(it.baseline.leader)) {
@@ -143,7 +150,8 @@ impl Experiment {
         sites
     }
 
-    /// After the scenario's own leader, every other site is tried once. Then those that can lead take turns.
+    /// Starts the cluster for the next seed. The first seed uses the scenario's own leader, then each other
+    /// site is tried once as the leader's site, and then the sites that can lead take turns.
     fn next_sample(&mut self) -> Result<Option<Sample>, Phrase> {
         let (plan, leading) = (&self.plan, self.leading_sites());
         let new_site = self.untried.pop();
@@ -179,7 +187,8 @@ impl Experiment {
         Ok(Some(Sample { baseline, cases, trials: Vec::new() }))
     }
 
-    /// Tries some seeds for a leader in the wanted site, and then settles for another.
+    /// Starts a healthy cluster, trying several seeds to get a leader in the site `wanted` before accepting
+    /// another. `None` if no write succeeds with any of them.
     fn baseline(&self, wanted: Option<usize>) -> Result<Option<Baseline>, Phrase> {
         let (number, mut fallback) = (self.seeds_used(), None);
         for attempt in 0..ATTEMPTS {
@@ -193,16 +202,17 @@ impl Experiment {
         Ok(fallback)
     }
 
-    /// The table of the seeds that are done, if any is.
+    /// The table for the seeds completed so far; `None` before the first is complete.
     pub fn table(&self) -> Option<Table> {
         (!self.samples.is_empty()).then(|| table::of(self))
     }
 
-    /// A row's worst run with one seed, narrated, and opened at the step that shows its result. `chinese` is
-    /// empty, or translates [`Row::narration`].
+    /// A row's worst run with the given seed, as a scenario with notes that opens at the step showing its
+    /// result. `chinese` is empty, or translates [`Row::narration`].
     ///
     /// # Errors
-    /// The table has no such run.
+    ///
+    /// Fails if the table has no such run.
     pub fn scenario(&self, row: usize, seed: u32, chinese: &[&str]) -> Result<Scenario, Phrase> {
         let sample = self.samples.iter().find(|sample| sample.baseline.seed == seed);
         let worst = || Some((&sample?.baseline, sample?.worst(*self.plan.faults.get(row)?)?));

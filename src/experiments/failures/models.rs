@@ -1,16 +1,17 @@
-//! What the table knows about each shipped model beyond its descriptor. A protocol that a user wrote or
-//! edited is taken as it is.
+//! What the table of failures knows about each built-in protocol beyond its descriptor, such as which
+//! settings are timeouts. A protocol that a user wrote or edited gets no such assumptions.
 
 use crate::model::ids::NodeId;
 use crate::protocol::Setting;
+use crate::protocols::python::{self, examples};
 use crate::protocols::wasm;
-use crate::protocols::written::{self, examples};
 use crate::scenario::Scenario;
 
 /// The node that is the [`Service`], where a model has one.
 pub(super) const SERVICE_NODE: NodeId = NodeId(0);
 
-/// The service that names leaders and members. One node models it, but real deployments replicate it.
+/// The coordination service that appoints leaders and members. One node models it, but real deployments
+/// replicate it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Service {
     Controller,
@@ -20,13 +21,14 @@ pub(super) enum Service {
 
 #[derive(Clone, Copy)]
 pub(super) struct Model {
-    /// The id of the subject.
+    /// The id of the built-in protocol, or the name of the bundled Python model or wasm module.
     id: &'static str,
     nodes_min: u16,
-    /// The settings that decide how long a failure goes unnoticed. The first is the wait for a heartbeat.
+    /// The ids of the settings that determine how long a failure goes unnoticed. The first is the heartbeat
+    /// timeout.
     timeouts: &'static [&'static str],
     pub service: Option<Service>,
-    /// True if a write needs a majority of the members, and no formula of the protocol says so.
+    /// True if a write needs a majority of the members, although the protocol declares no quorum sizes.
     pub needs_majority: bool,
     /// True if the real system elects its leader by another algorithm.
     pub simplifies_elections: bool,
@@ -45,7 +47,7 @@ const fn model(id: &'static str, nodes_min: u16, timeouts: &'static [&'static st
 
 const ELECTION: &[&str] = &["election-timeout-min", "election-timeout-max"];
 
-/// The subjects of the gallery that give a table.
+/// The built-in protocols and models for which a table of failures can be computed.
 const MODELS: &[Model] = &[
     model("raft", 1, ELECTION),
     Model { needs_majority: true, ..model(wasm::BUILT_IN, 1, &["tick"]) },
@@ -79,17 +81,16 @@ const MODELS: &[Model] = &[
     model("rga", 1, &[]),
 ];
 
-/// The ids of the subjects that give a table for this number of nodes. The page lists them without loading
-/// them.
-#[cfg(any(test, target_arch = "wasm32"))]
+/// The ids of the built-in protocols and models that have a table of failures with this number of nodes. The
+/// page lists them without loading them.
 pub(crate) fn subjects_with_a_table(nodes: u16) -> Vec<&'static str> {
     MODELS.iter().filter(|it| it.nodes_min <= nodes).map(|it| it.id).collect()
 }
 
 impl Model {
     pub fn of(scenario: &Scenario) -> Model {
-        let id = match (scenario.sheet().id, &scenario.config.definition) {
-            (written::ID, Some(definition)) => examples::name_of(definition.source()),
+        let id = match (scenario.descriptor().id, &scenario.config.definition) {
+            (python::ID, Some(definition)) => examples::name_of(definition.source()),
             (wasm::ID, Some(definition)) => Some(&**definition.source()),
             (id, _) => Some(id),
         };
@@ -98,18 +99,20 @@ impl Model {
         known.copied().unwrap_or(model("", 1, &[]))
     }
 
-    /// The timeouts that are in use, with their values. Where the model names none, every time counts.
+    /// The nonzero timeout settings, with their values in milliseconds. If the model lists no timeouts, every
+    /// setting in milliseconds counts.
     pub fn timeouts(&self, scenario: &Scenario) -> Vec<(&'static Setting, u32)> {
         let is_timeout = |setting: &Setting| match self.timeouts {
             [] => setting.text.to_lowercase().contains("millisecond"),
             ids => ids.contains(&setting.id),
         };
         let settings =
-            scenario.sheet().settings.iter().zip(scenario.config.settings.iter().copied());
+            scenario.descriptor().settings.iter().zip(scenario.config.settings.iter().copied());
         settings.filter(|(setting, ms)| is_timeout(setting) && *ms > 0).collect()
     }
 
-    /// The settings of a heartbeat and of the wait for it, if the wait is no longer than the interval.
+    /// The ids of the heartbeat interval and of its timeout, if the timeout is no longer than the interval,
+    /// so that healthy nodes time out.
     pub fn slow_heartbeat(&self, scenario: &Scenario) -> Option<[&'static str; 2]> {
         let timeout = *self.timeouts.first()?;
         let timeout_ms = setting(scenario, timeout)?;
@@ -119,6 +122,6 @@ impl Model {
 }
 
 pub(super) fn setting(scenario: &Scenario, id: &str) -> Option<u32> {
-    let index = scenario.sheet().settings.iter().position(|it| it.id == id)?;
+    let index = scenario.descriptor().settings.iter().position(|it| it.id == id)?;
     scenario.config.settings.get(index).copied()
 }

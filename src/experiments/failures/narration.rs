@@ -1,4 +1,4 @@
-//! The title and the notes of a row's run.
+//! Writes the title and the notes of the example run that a row of the table of failures links to.
 
 use stdx::{Phrase, Say, phrase};
 
@@ -12,8 +12,8 @@ fn listed(writes: &[Operation]) -> Phrase {
     Phrase::list(&writes.iter().map(Operation::brief).collect::<Vec<_>>())
 }
 
-/// The title, and the notes: at the prelude if there is one, at the fault, at the fault's end, at the repair
-/// and after the reads.
+/// The title of a trial's run, followed by its notes: at the lag or broken link if there is one, at the
+/// fault, at the fault's end, at the repair, and after the reads.
 pub(super) fn of(plan: &Plan, trial: &Trial) -> Vec<Phrase> {
     let fault = trial.fault;
     let (event, repair) = (

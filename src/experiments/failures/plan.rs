@@ -17,20 +17,21 @@ const TIMEOUT_MS_MIN: u64 = 500;
 const TIMEOUT_MS_MAX: u64 = 120_000;
 
 pub(super) struct Plan {
-    /// All that the table depends on. Its only step, if any, starts the first election. A row's run has the
-    /// same basis as the scenario that the row comes from.
+    /// The scenario reduced to what the table depends on. Its only step, if any, starts the first election. A
+    /// row's example run gives the same basis as the scenario that it was computed from.
     pub basis: Scenario,
     pub model: Model,
     pub sites: Sites,
-    /// One for each site.
+    /// The client that writes from each site, in the order of `sites`.
     pub clients: Vec<ClientId>,
     pub faults: Vec<Fault>,
-    /// The fewest seeds that meet every shard.
+    /// The minimum number of seeds needed for the runs' keys to cover every shard.
     pub samples_min: u32,
     pub write_kind: OperationKind,
     /// The node that starts the first election.
     pub candidate: Option<NodeId>,
-    /// An estimate of the protocol's longest timeout. Every wait is a multiple.
+    /// An estimate of the protocol's longest timeout, in milliseconds. The waits of a run are derived from
+    /// it.
     pub timeout_ms: u64,
     /// True if a node's first election timer is shorter than its round trip to another node.
     pub has_short_election_timeout: bool,
@@ -44,7 +45,7 @@ impl Plan {
                 "This run has no sites; expected lines such as `site east n1 n2 A`."
             ));
         }
-        let write_kind = writes::kind_for(scenario.sheet())
+        let write_kind = writes::kind_for(scenario.descriptor())
             .ok_or(phrase!("This protocol takes no writes from clients, so it has no table."))?;
         for step in &scenario.steps {
             match step {
@@ -60,8 +61,7 @@ impl Plan {
         let empty = Scenario::of(scenario.protocol, config.definition.clone());
         let (basis, timeout_ms) = (Scenario { config, steps, ..empty }, longest_timeout_ms(&world));
         let model = Model::of(&basis);
-        // Where a service names the replicas, no node keeps a copy at first, and later all keys have the
-        // same.
+        // If a coordination service assigns the replicas, all keys get the same ones, so one seed is enough.
         let samples_min =
             model.service.map_or_else(|| writes::variants_for_all_shards(&world), |_| 1);
         Ok(Plan {
@@ -92,13 +92,15 @@ impl Plan {
         self.model.service.map(|_| SERVICE_NODE)
     }
 
-    /// The service, if there are enough sites for its quorum to survive the loss of any one.
+    /// The coordination service's node, if it models a quorum across all sites. That needs three sites with
+    /// nodes, so that the quorum survives the loss of any one.
     pub fn spanning_service(&self) -> Option<NodeId> {
         let with_nodes = self.sites.iter().filter(|site| !site.members.nodes().is_empty());
         self.service().filter(|_| with_nodes.count() > 2 && self.witness().is_none())
     }
 
-    /// A view service with a site of its own, which is how a single witness is deployed.
+    /// The view service's node, if it is the only node of its site, which is how a single witness is
+    /// deployed.
     pub fn witness(&self) -> Option<NodeId> {
         let is_alone =
             |node: &NodeId| self.sites.iter().any(|it| it.members.nodes() == NodeSet::of(*node));
@@ -109,12 +111,12 @@ impl Plan {
         self.sites.iter().flat_map(|site| &site.round_trips).copied().fold(0, u32::max).into()
     }
 
-    /// All nodes but the service.
+    /// All nodes except the coordination service.
     pub fn replicas(&self) -> NodeSet {
         NodeSet::all(self.basis.config.nodes).without(self.service().into_iter().collect())
     }
 
-    /// The replica that leads.
+    /// The current leader; `None` if there is none, or if it is the coordination service.
     pub fn leader(&self, world: &World) -> Option<NodeId> {
         leader(world).filter(|node| self.replicas().contains(*node))
     }
@@ -123,7 +125,7 @@ impl Plan {
         self.sites.locate(node?.into())
     }
 
-    /// The sites whose clients keep running.
+    /// The indexes of the sites that keep running during `fault`, even if they are cut off.
     pub fn survivors(&self, fault: Fault) -> Vec<usize> {
         (0..self.sites.len()).filter(|site| fault != Fault::Fails(*site)).collect()
     }
@@ -148,7 +150,8 @@ fn client_for_each_site(config: &mut Config) -> Result<Vec<ClientId>, Phrase> {
     Ok(clients)
 }
 
-/// The election timeout of the node whose timer the scenario fires first, or else of n1.
+/// The node that starts the first election, and the action that fires its timer. That node is n1, unless the
+/// scenario begins by firing another node's timer. `None` if the node has no election timer.
 fn first_election(scenario: &Scenario, world: &World) -> Option<(NodeId, ActionKind)> {
     let first = scenario.steps.iter().find(|it| !matches!(it, Step::Note(..) | Step::Expect(_)));
     let node = match first {
@@ -162,7 +165,7 @@ fn first_election(scenario: &Scenario, world: &World) -> Option<(NodeId, ActionK
 /// A node's election timer and its length in milliseconds.
 pub(super) fn election_timer(world: &World, node: NodeId) -> Option<(TimerId, u64)> {
     let mut timers = world.timers(node).into_iter().map(|armed| (armed.timer, armed.span_ms));
-    timers.find(|(timer, _)| world.sheet().timers[usize::from(timer.0)].name == "election")
+    timers.find(|(timer, _)| world.descriptor().timers[usize::from(timer.0)].name == "election")
 }
 
 fn has_short_election_timeout(world: &World) -> bool {
@@ -175,7 +178,8 @@ fn has_short_election_timeout(world: &World) -> bool {
     })
 }
 
-/// Settings count as times, because a short periodic timer may check a long timeout.
+/// Estimates the protocol's longest timeout from its timers, round trips and settings. All settings are taken
+/// as milliseconds, because a short periodic timer may check a long timeout.
 fn longest_timeout_ms(world: &World) -> u64 {
     let config = world.config();
     let timers = (0..config.nodes).flat_map(|node| world.timers(NodeId(node))).map(|it| it.span_ms);

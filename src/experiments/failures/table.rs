@@ -9,74 +9,77 @@ use super::fault::Fault;
 use super::trial::Trial;
 use super::{Experiment, Sample, narration, words};
 
-/// The table of failures.
+/// The table of failures: for each fault of a site or link, whether writes continue, whether acknowledged
+/// writes are lost, and how long recovery takes.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Table {
-    /// Of the four columns.
-    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
+    /// The headings of the four columns.
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<stdx::Untranslated>"))]
     pub headings: Vec<Phrase>,
-    /// One for each fault.
+    /// One row for each fault.
     pub rows: Vec<Row>,
     /// The names of the sites.
     pub sites: Vec<String>,
-    /// Without a fault; the median over the seeds with the scenario's own leader.
+    /// The write latency from each site without a fault: the median over the seeds whose leader is in the
+    /// same site as the scenario's own.
     pub latencies: Latencies,
-    /// How the runs were made.
-    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
+    /// Sentences below the table on how the runs were made and on the limits of the model.
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<stdx::Untranslated>"))]
     pub remarks: Vec<Phrase>,
     /// The number of runs of each row, without those that look for the worst case.
     pub runs: u32,
 }
 
-/// One fault.
+/// The row of the table for one fault.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Row {
-    /// `fail`, `cut`, or `link` for one of several links.
+    /// The kind of fault: `fail` if a site fails, `cut` if the network is partitioned, or `link` if one of
+    /// several links between sites is cut.
     pub fault: &'static str,
-    /// The index of the site; `None` for a link.
+    /// The index of the site that fails or is cut off; `None` if a link is cut.
     pub site: Option<usize>,
-    /// The indices of a link's sites.
-    pub(crate) between: Option<[usize; 2]>,
-    /// The first column.
-    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    /// The indexes of the two sites whose link is cut; `None` for other faults.
+    pub between: Option<[usize; 2]>,
+    /// The description of the fault in the first column, such as "east fails".
+    #[cfg_attr(feature = "typescript", ts(as = "stdx::Untranslated"))]
     pub name: Phrase,
-    /// The other columns.
+    /// The cells of the other three columns: availability, lost writes and recovery time.
     pub cells: Vec<Cell>,
     /// The numbers behind the cells.
     pub measures: Measures,
-    /// The seed of the example, a typical run among those with the worst outcome.
+    /// The seed of the row's example run, which is a typical run among those with the worst outcome.
     pub seed: u32,
-    /// The example's title, and then its notes.
-    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
+    /// The title of the example run, followed by its notes.
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<stdx::Untranslated>"))]
     pub narration: Vec<Phrase>,
-    /// In the example, before the fault.
+    /// The write latencies in the example run before the fault.
     pub healthy: Latencies,
-    /// In the example, at the end of the fault.
+    /// The write latencies in the example run at the end of the fault.
     pub latencies: Latencies,
 }
 
-/// An answer in words.
+/// One cell of the table of failures.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Cell {
-    /// The answer.
-    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    /// The cell's main text, such as "Yes" or "1 lost".
+    #[cfg_attr(feature = "typescript", ts(as = "stdx::Untranslated"))]
     pub text: Phrase,
-    /// Its qualifications.
-    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
+    /// The conditions and reasons shown with the text, such as "if east leads".
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<stdx::Untranslated>"))]
     pub details: Vec<Phrase>,
-    /// Its colour.
+    /// How good the result is, which determines the cell's colour.
     pub mood: Mood,
 }
 
-/// How good an answer is.
+/// How good the result in a cell is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum Mood {
-    /// Nothing to remark.
+    /// A neutral result, such as no loss found or no pause.
     Plain,
     /// Writes go on.
     Good,
@@ -86,80 +89,81 @@ pub enum Mood {
     Bad,
 }
 
-/// The counts of a row's runs. The losses, the times and the violation include the search for the worst case.
+/// The statistics of a row's runs. The losses, the recovery times and the violation also cover the extra runs
+/// that look for the worst case.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Measures {
-    /// For each site, the runs in which its client still writes.
+    /// For each site, the number of runs in which its client can write during the fault.
     pub writing_runs: Vec<usize>,
-    /// The runs in which no client writes.
+    /// The number of runs in which no client can write during the fault.
     pub stalled_runs: usize,
-    /// The runs in which writes resume after a pause.
+    /// The number of runs in which writes resume after a pause.
     pub paused_runs: usize,
-    /// The runs in which reads did not decide about every write.
+    /// The number of runs in which reads could not establish whether every acknowledged write survived.
     pub unchecked_runs: usize,
-    /// The most acknowledged writes that a run lost.
+    /// The largest number of acknowledged writes that one run lost.
     pub lost: usize,
-    /// The most acknowledged writes that were on no running node.
+    /// The largest number of acknowledged writes that, in one run, were stored on no running node.
     pub at_risk: usize,
-    /// Over the runs with a pause.
+    /// The time from the fault until writes resume, in milliseconds; `None` if no run had a pause.
     pub recovery_ms: Option<Spread>,
-    /// An invariant that became false in some run.
+    /// The id of an invariant that some run violated, if any.
     pub violated: Option<&'static str>,
-    /// All runs, with those that look for the worst case.
+    /// The total number of runs, including the extra ones that look for the worst case.
     pub(crate) tried_runs: usize,
-    /// True if no client writes in any one of those runs.
+    /// True if there is a run, including the extra ones, in which no client can write.
     pub(crate) can_stall: bool,
-    /// True if two leaders acknowledge writes in any one of those runs.
+    /// True if there is a run, including the extra ones, in which two leaders acknowledge writes.
     pub(crate) two_primaries: bool,
 }
 
-/// A time over several runs.
+/// The minimum, median and maximum of a duration over several runs.
 #[derive(Clone, Copy, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Spread {
-    /// The shortest.
+    /// The shortest duration, in milliseconds.
     pub min: u64,
-    /// The middle one; of two, the longer.
+    /// The median duration, in milliseconds. For an even number of runs, the longer of the middle two.
     pub median: u64,
-    /// The longest.
+    /// The longest duration, in milliseconds.
     pub max: u64,
 }
 
 /// The latency of a write from each site.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Latencies {
-    /// When it was measured, and who led.
-    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    /// Says whether the latencies were measured with or without the fault, and which site had the leader.
+    #[cfg_attr(feature = "typescript", ts(as = "stdx::Untranslated"))]
     pub heading: Phrase,
-    /// In the order of the sites.
+    /// The latency from each site, in the order of [`Table::sites`].
     pub sites: Vec<Latency>,
 }
 
 /// The latency of a write from one site.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Latency {
-    /// The time, or why there is none.
-    #[cfg_attr(test, ts(as = "stdx::Untranslated"))]
+    /// The latency as text, or "failed" or "cannot write" if there is none.
+    #[cfg_attr(feature = "typescript", ts(as = "stdx::Untranslated"))]
     pub text: Phrase,
-    /// From the request to its acknowledgement.
+    /// The milliseconds from the request to its acknowledgement; `None` if the site cannot write.
     pub total_ms: Option<u64>,
-    /// The part between the client and the node that it asks.
+    /// The part of `total_ms` that is the round trip between the client and the node that it contacts.
     pub access_ms: Option<u64>,
 }
 
 fn median<T: Ord + Copy>(values: impl Iterator<Item = T>) -> Option<T> {
     let mut sorted = Vec::new();
-    // The standard library's sort would add kilobytes to the page for each type.
+    // An insertion sort, because the standard library's sort adds kilobytes of WebAssembly for each type.
     values.for_each(|value| sorted.insert(sorted.partition_point(|it| *it < value), value));
     sorted.get(sorted.len() / 2).copied()
 }
 
-/// The number of runs with a property.
+/// The number of trials for which `has` is true.
 pub(super) fn count(trials: &[&Trial], has: impl Fn(&Trial) -> bool) -> usize {
     trials.iter().filter(|trial| has(trial)).count()
 }
@@ -239,7 +243,7 @@ fn measures(counted: &[&Trial], all: &[&Trial], tried_runs: usize) -> Measures {
     }
 }
 
-/// Of the worst trials, the one with the median recovery time.
+/// Picks a row's example run: among the trials with the worst outcome, the one with the median recovery time.
 fn example(samples: &[Sample], fault: Fault) -> Option<(&Sample, &Trial)> {
     let each = || samples.iter().filter_map(|sample| Some((sample, sample.worst(fault)?)));
     let worst = each().map(|(_, trial)| trial.severity()).max()?;

@@ -1,4 +1,5 @@
-//! Tables whose right values are known from the round trips and the protocols' guarantees.
+//! Tests of tables of failures whose correct values follow from the round trips and the protocols'
+//! guarantees.
 
 mod worst_case;
 
@@ -195,7 +196,7 @@ fn the_run_of_a_row_replays_and_has_the_same_table() {
 #[test]
 fn the_list_of_protocols_has_the_subjects_that_give_a_table() {
     let terms: serde_json::Value =
-        serde_json::from_str(include_str!("../../../words/terms.json")).unwrap();
+        serde_json::from_str(include_str!("../../../pkg/words/terms.json")).unwrap();
     let families = terms["families"].as_array().unwrap();
     for subject in families.iter().flat_map(|family| family["subjects"].as_array().unwrap()) {
         let [id, protocol] = ["id", "protocol"].map(|field| subject[field].as_str().unwrap());

@@ -11,23 +11,24 @@ pub(super) struct Trial {
     pub fault: Fault,
     pub prelude: Option<Prelude>,
     pub first_leader: Option<NodeId>,
-    /// For each site, how its client writes at the end of the fault.
+    /// For each site, its client's fastest way to write at the end of the fault; `None` if it cannot write.
     pub routes: Vec<Option<Route>>,
-    /// Why a running site has no route.
+    /// Why a site that is still running cannot write; `None` if all such sites can.
     pub cause: Option<Phrase>,
     pub leader: Option<NodeId>,
     /// The leaders that acknowledge writes at the end of the fault.
     pub primaries: NodeSet,
-    /// The time from the fault to the first acknowledgement that the fault delayed.
+    /// The milliseconds from the fault to the first acknowledgement that it delayed; `None` if it delayed
+    /// none.
     pub recovery_ms: Option<u64>,
-    /// True if all clients have written by the end of the run.
+    /// True if the writes that were pending during the fault have all succeeded after the repair.
     pub resumes: bool,
     pub acknowledged: usize,
     pub at_risk: Vec<Operation>,
     pub lost: Vec<Operation>,
-    /// Why reads did not decide about every acknowledged write.
+    /// Why reads could not establish whether every acknowledged write survived; `None` if they could.
     pub gap: Option<Gap>,
-    /// The first invariant that became false.
+    /// The id of the first invariant that the run violated, if any.
     pub violated: Option<&'static str>,
     pub telling_step: u64,
 }
@@ -63,7 +64,8 @@ impl Trial {
         self.primaries.len() > 1
     }
 
-    /// Greater for a worse outcome. Of equal outcomes, the one without a prelude is the simpler example.
+    /// A sort key that is greater for a worse outcome. Among equal outcomes, a run without earlier lag or a
+    /// broken link ranks higher, as the simpler example.
     pub fn severity(&self) -> ([bool; 4], usize, [bool; 3]) {
         let harms = [
             !self.lost.is_empty(),

@@ -1,4 +1,5 @@
-//! The words that the table's parts share, and those around it. All Chinese is in words/zh/failures.json.
+//! The texts of the table of failures apart from its cells: headings, remarks, names of faults and durations.
+//! The Chinese translations are in content/words/zh/failures.json.
 
 use stdx::{Phrase, phrase};
 
@@ -20,7 +21,7 @@ fn seconds(ms: u64) -> String {
     }
 }
 
-/// Both ends share one unit, so that the range fits a narrow column.
+/// Formats a range of durations. Both ends share one unit, so that the range fits a narrow column.
 pub(super) fn range(low_ms: u64, high_ms: u64) -> Phrase {
     let span =
         |low: String, high: String| if low == high { low } else { format!("{low}–{high}") };
@@ -59,7 +60,7 @@ pub(super) fn headings() -> Vec<Phrase> {
     ]
 }
 
-/// What was tried, and then what qualifies the results.
+/// The remarks below the table: first which runs were made, then caveats about the results.
 pub(super) fn remarks(experiment: &Experiment, runs: usize) -> Vec<Phrase> {
     let Experiment { plan, samples, unusable, .. } = experiment;
     let mut remarks = vec![match runs {
@@ -101,7 +102,13 @@ pub(super) fn remarks(experiment: &Experiment, runs: usize) -> Vec<Phrase> {
     remarks.extend(limits_of_the_model(experiment));
     let is_semi_synchronous =
         |(it, value): (&Setting, &u32)| it.print(*value) == "semi-synchronous";
-    if plan.basis.sheet().settings.iter().zip(&plan.basis.config.settings).any(is_semi_synchronous)
+    if plan
+        .basis
+        .descriptor()
+        .settings
+        .iter()
+        .zip(&plan.basis.config.settings)
+        .any(is_semi_synchronous)
     {
         remarks.push(phrase!(
             "Any backup's acknowledgement counts. A system that waits for one named standby also pauses \
@@ -117,7 +124,7 @@ pub(super) fn remarks(experiment: &Experiment, runs: usize) -> Vec<Phrase> {
     remarks
 }
 
-/// Where a result may not carry over to the real systems that the model stands for.
+/// Remarks on where the results may not carry over to the real systems that the model stands for.
 fn limits_of_the_model(Experiment { plan, samples, .. }: &Experiment) -> Vec<Phrase> {
     let trials = || samples.iter().flat_map(|sample| sample.trials.iter().flatten());
     let (mut remarks, timeouts) = (Vec::new(), plan.model.timeouts(&plan.basis));

@@ -1,39 +1,41 @@
-//! The writes of a run, and how to find each again in a read or in a node.
+//! Generates the writes for a run of the table of failures, and recognises them in a read's answer or in a
+//! node's state.
 
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::{APPEND, GET, Operation, OperationKind, Outcome, PUT};
 use crate::model::view::NodeView;
-use crate::protocol::Sheet;
+use crate::protocol::Descriptor;
 use crate::world::{Status, World};
 use stdx::Phrase;
 
-/// The first letters of keys: some for every shard, and none that views use for nodes, terms or ballots.
+/// The first letters of the generated keys. They spread over all shards, and avoid the letters with which a
+/// node's displayed state names nodes, terms or ballots.
 const INITIALS: &[u8] = b"xyzwfghacdmj";
-/// The most keys that are tried to find those with the same replicas.
+/// A bound on the number of keys that are tried when looking for keys with the same replicas.
 const KEYS_MAX: u32 = 1000;
 
-/// The kind of write that the table uses.
-pub(super) fn kind_for(sheet: &Sheet) -> Option<OperationKind> {
-    let mut kinds = [PUT, APPEND].into_iter().chain(sheet.operations.iter().copied());
-    kinds.find(|kind| *kind != GET && sheet.operations.contains(kind))
+/// The operation that the table uses as a write: put, else append, else the first that is not a get.
+pub(super) fn kind_for(descriptor: &Descriptor) -> Option<OperationKind> {
+    let mut kinds = [PUT, APPEND].into_iter().chain(descriptor.operations.iter().copied());
+    kinds.find(|kind| *kind != GET && descriptor.operations.contains(kind))
 }
 
-/// The nodes that keep a key.
+/// The nodes that store a replica of `key`.
 pub(super) fn replicas_of(world: &World, key: &str) -> NodeSet {
     (0..world.config().nodes).map(NodeId).filter(|node| world.keeps_copy(*node, key)).collect()
 }
 
-/// How many variants of [`series`] it takes to meet all the sets of replicas that any variant has.
+/// The number of variants of [`series`] needed to cover every set of replicas that any variant uses.
 pub(super) fn variants_for_all_shards(world: &World) -> u32 {
     let shards = INITIALS.iter().map(|it| replicas_of(world, &format!("{}1", char::from(*it))));
     let shards: Vec<NodeSet> = shards.collect();
-    // Where no node is said to keep a copy, any key may be on another shard.
+    // If the protocol reports no replicas for a key, assume that each key may be on a different shard.
     let is_new = |it: &usize| shards[*it].is_empty() || !shards[..*it].contains(&shards[*it]);
     (1..shards.len()).rfind(is_new).unwrap_or(0) as u32 + 1
 }
 
-/// Writes that do not overwrite each other. Their keys have the same replicas, so that all sites of a run
-/// use one shard; `variant` selects the shard.
+/// Generates `count` writes that do not overwrite each other. Their keys have the same replicas, so that all
+/// sites of a run use one shard; `variant` selects the shard.
 pub(super) fn series(
     world: &World,
     kind: OperationKind,
@@ -58,8 +60,8 @@ pub(super) fn series(
 }
 
 /// The read that would return a write, if the protocol has one.
-pub(super) fn read_of(sheet: &Sheet, write: &Operation) -> Option<Operation> {
-    sheet.operations.contains(&GET).then(|| Operation::Get { key: write.key().clone() })
+pub(super) fn read_of(descriptor: &Descriptor, write: &Operation) -> Option<Operation> {
+    descriptor.operations.contains(&GET).then(|| Operation::Get { key: write.key().clone() })
 }
 
 /// True if a read's answer contains a write. `blank` is the answer for a key that nobody wrote.

@@ -1,4 +1,5 @@
-//! A sweep of a design: it keeps to the declared assumptions, and says which properties it cannot decide.
+//! The parts of a sweep that concern a *design*, a Python model with declared assumptions. The sweep keeps
+//! within those assumptions, and reports the properties that it cannot decide.
 
 use crate::explore::Evidence;
 use crate::model::action::ActionKind;
@@ -10,12 +11,12 @@ use crate::timeline::{BranchId, Timeline};
 use crate::why::needed_budget;
 use crate::world::{Config, Status, World};
 
-/// The declared budget for a kind of event; `None` without `budget(…)`.
+/// How many events of this kind the model allows; `None` if its source has no `budget(…)`.
 pub(super) fn budget(config: &Config, kind: BudgetedEvent) -> Option<u8> {
     Some(config.declared_budget()?.of(kind))
 }
 
-/// The sentence for a failing run that exceeds the declared budget even when it is reduced.
+/// A sentence for the report if a failing run exceeds the model's declared budget even when reduced.
 pub(crate) fn beyond_budget(run: &Scenario) -> Option<String> {
     let declared = run.config.declared_budget()?;
     let needed = needed_budget(run, declared.of(BudgetedEvent::Cut) > 0)?;
@@ -29,11 +30,12 @@ pub(crate) fn beyond_budget(run: &Scenario) -> Option<String> {
     })
 }
 
-/// Takes back what a seed has chosen against the declarations.
+/// Overrides the randomly chosen cluster size and network where they contradict the model's declarations.
 pub(super) fn restrict(config: &mut Config) {
     config.nodes = config.design().and_then(|design| design.nodes).unwrap_or(config.nodes);
     config.network.ordered = config.design().is_some_and(|design| design.is_ordered);
-    // Chance would go on breaking streams after the repairs, so only the walks lose their messages.
+    // Random loss would keep breaking streams after the repairs, so only the random walks drop their
+    // messages.
     if budget(config, BudgetedEvent::Drop) == Some(0) || config.has_streams() {
         config.network.loss_permille = 0;
     }
@@ -42,7 +44,7 @@ pub(super) fn restrict(config: &mut Config) {
     }
 }
 
-/// False for a fault that the design assumes not to happen.
+/// False if `kind` is a fault that the model's declarations rule out.
 pub(super) fn allows(world: &World, kind: &ActionKind) -> bool {
     let config = world.config();
     let Some(design) = config.design() else { return true };
@@ -51,7 +53,7 @@ pub(super) fn allows(world: &World, kind: &ActionKind) -> bool {
         ActionKind::Crash(node) if config.restarts() => {
             config.may_crash(*node) && has(BudgetedEvent::Crash)
         }
-        // Crashes without restarts would soon leave no node.
+        // If nodes never restart, limit how many are down, or soon none would be left.
         ActionKind::Crash(node) => {
             let down = (0..config.nodes).filter(|node| world.status(NodeId(*node)) == Status::Down);
             config.may_crash(*node)
@@ -69,8 +71,8 @@ pub(super) fn allows(world: &World, kind: &ActionKind) -> bool {
     }
 }
 
-/// The `eventually_` functions that have not been true since a moment. In a design, one true step is enough
-/// for each.
+/// Tracks the `eventually_` functions that have not been true since this tracker was created. In a design, a
+/// function is satisfied once it is true at any one step.
 pub(super) struct Goals {
     world: World,
     left: Vec<language::Handler>,
@@ -85,13 +87,14 @@ impl Goals {
         }
     }
 
-    /// The first function that is not met at the end of the run.
+    /// The first `eventually_` function that is still unsatisfied at the end of the run, if any.
     pub fn first_false(&mut self, timeline: &Timeline) -> Option<&language::Handler> {
         let is_met = self.are_met(timeline);
         self.left.iter().find(|goal| !is_met && !timeline.world().is_true(goal))
     }
 
-    /// Follows the run to its end.
+    /// Replays the timeline's steps since the last call, and returns true if all liveness goals are
+    /// satisfied.
     pub fn are_met(&mut self, timeline: &Timeline) -> bool {
         if !self.world.config().is_design() {
             return !timeline.world().is_awaiting();
@@ -113,7 +116,7 @@ impl Goals {
 pub(super) struct Reached(Vec<(String, bool)>);
 
 impl Reached {
-    /// Adds the states of a run.
+    /// Marks the `sometimes_` functions that are true in some state of this run.
     pub fn add(&mut self, timeline: &Timeline) {
         if self.0.is_empty() {
             self.0 = timeline.world().reached();
@@ -132,7 +135,8 @@ impl Reached {
         }
     }
 
-    /// Adds the states of a search, after those of a run.
+    /// Marks the `sometimes_` functions that were true in a search. Call this only after `add`, which fills
+    /// the list.
     pub fn add_search(&mut self, config: &Config, evidence: &Evidence) {
         let properties = config.design().into_iter().flat_map(|design| &design.sometimes);
         for ((_, ever), property) in self.0.iter_mut().zip(properties) {
@@ -145,7 +149,8 @@ impl Reached {
     }
 }
 
-/// The properties that random runs have left open.
+/// Warnings about what random runs leave undecided: `sometimes_` functions that were never true, and
+/// `eventually_always_` functions.
 pub(super) fn caveats(config: &Config, reached: &Reached) -> Vec<Caveat> {
     let goals = config.code().into_iter().flat_map(|code| &code.program().goals);
     let lasting = goals.filter(|goal| goal.name.starts_with("always_"));

@@ -1,19 +1,19 @@
-//! Numeric settings of a sweep: half of the seeds have other ones than a scenario that says nothing.
+//! Varies a protocol's numeric settings in a sweep. Half of the seeds keep the defaults.
 
 use super::NUMBERS;
-use crate::protocol::{Setting, SettingRange, Sheet};
+use crate::protocol::{Descriptor, Setting, SettingRange};
 use crate::protocols::Entry;
 use crate::world::Config;
 use stdx::stable_hash::{Purpose, draw};
 
-/// Counts are drawn from so many, from the least one on.
+/// A setting that is not a time is drawn from this many consecutive values, starting at its minimum.
 const COUNTS: u32 = 6;
-/// By how much times are stretched, per cent.
+/// The factors by which time settings are scaled, in per cent.
 const STRETCHES: [u32; 3] = [50, 100, 200];
 
-/// Varies them, by the seed. Times are stretched together, so that one that must be shorter than another
-/// stays so. What the cluster cannot run with, or only without safety, is left as it was.
-pub(super) fn vary(entry: Entry, sheet: &Sheet, config: &mut Config) {
+/// Varies the numeric settings according to the seed. All times are scaled by the same factor, which
+/// preserves their order. A setting keeps its value if the new one would be invalid or unsafe.
+pub(super) fn vary(entry: Entry, descriptor: &Descriptor, config: &mut Config) {
     let seed = config.seed;
     let below = |key: u64, bound: u32| {
         draw(seed, Purpose::Workload, [key, 0, NUMBERS]) as u32 % bound.max(1)
@@ -22,7 +22,7 @@ pub(super) fn vary(entry: Entry, sheet: &Sheet, config: &mut Config) {
         return;
     }
     let stretch = STRETCHES[below(1, STRETCHES.len() as u32) as usize];
-    for (place, setting) in sheet.settings.iter().enumerate() {
+    for (place, setting) in descriptor.settings.iter().enumerate() {
         let SettingRange::Number(low, high) = setting.range else { continue };
         let before = config.settings[place];
         config.settings[place] = if is_time(setting) {

@@ -1,6 +1,6 @@
-//! A plain day: nothing fails, clients use the system in one of the ways that people know
-//! ([`crate::world::workload`]), messages are slow, and who is not answered soon asks the next
-//! node. In the end every client reads what was written.
+//! The run of a sweep without injected faults. Clients follow one of the standard workloads
+//! ([`crate::world::workload`]), messages are slow, and a client that gets no quick reply tries the next
+//! node. At the end, every client reads every key that was written.
 
 use super::{Chaos, Fault, PERIOD_MS, run_until, violation};
 use crate::model::action::ActionKind;
@@ -13,17 +13,17 @@ use crate::world::workload;
 use consistency::Model;
 use stdx::sorted_map::SortedSet;
 
-/// The clients' working time, in milliseconds.
+/// How long the clients send requests, in simulated milliseconds.
 const WORK_MS: u64 = 2_500;
 /// The mean time between two calls of a client, in milliseconds.
 const REST_MS: u64 = 60;
-/// The time for copies to become equal after the last write, in milliseconds: several rounds of
-/// anti-entropy where that is slow and the network loses a tenth.
+/// The milliseconds that replicas get to converge after the last write. This allows several rounds of slow
+/// anti-entropy on a network that loses a tenth of the messages.
 const QUIET_MS: u64 = 20_000;
-/// The most messages one after another from a client's question to its answer.
+/// The longest chain of messages from a client's request to its reply that `deliver_all` follows.
 const HOPS_MAX: u32 = 8;
 
-/// A slow network, and clients that wait less than an answer may take.
+/// Makes the network slow, and the clients' retry interval shorter than a reply may take.
 pub(super) fn slow_down(config: &mut Config, chaos: &mut Chaos) {
     config.network.delay_max_ms =
         config.network.delay_min_ms + [40, 100, 250][chaos.below(3) as usize];
@@ -31,11 +31,11 @@ pub(super) fn slow_down(config: &mut Config, chaos: &mut Chaos) {
     config.client.retry_ms = 15 + chaos.below(120) as u32;
 }
 
-/// Clients work.
+/// Runs a randomly chosen client workload for `WORK_MS`, and returns the first invariant violation, if any.
 pub(super) fn play(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<Fault> {
     let config = timeline.world().config();
     let (clients, nodes) = (config.clients, config.nodes);
-    let carried: Vec<_> = workload::carried(timeline.world().sheet()).collect();
+    let carried: Vec<_> = workload::carried(timeline.world().descriptor()).collect();
     let workload = carried.get(chaos.below(carried.len() as u64) as usize)?;
     let mut called = vec![0; usize::from(clients)];
     let mut now_ms = 0;
@@ -47,7 +47,7 @@ pub(super) fn play(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<Fault> 
         let operation = workload.operation_in(timeline.world(), client, *count);
         // Clients begin at different nodes, and then stay with whoever answers.
         let node = (*count == 0).then(|| NodeId(u16::from(client.0) % nodes));
-        // A client that waits does not ask.
+        // The request is refused if the client is still waiting for its previous reply.
         if timeline.act_now(ActionKind::Invoke { client, node, operation }).is_ok() {
             *count += 1;
         }
@@ -58,9 +58,9 @@ pub(super) fn play(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<Fault> 
     None
 }
 
-/// Every client reads everything, when it has had time to spread, and again: the first reads may repair what
-/// the second find. A promise about the end holds once nobody is taken for dead any more, so messages are
-/// quick where that is all that is promised.
+/// Makes every client read every written key. Unless the protocol is linearizable, this happens twice, each
+/// time after a quiet period, since the first reads may trigger read repair. Messages are then delivered at
+/// once, because an eventual guarantee holds only while no node is wrongly suspected.
 pub(super) fn read_in_the_end(timeline: &mut Timeline) -> Option<Fault> {
     let is_late = !timeline.world().promises().implies(Model::Linearizable);
     for quiet_ms in if is_late { [QUIET_MS, QUIET_MS / 4].as_slice() } else { &[0] } {
@@ -83,22 +83,23 @@ fn written(operation: &Operation) -> Vec<&Text> {
     }
 }
 
-/// Delivers all that is under way, and what that brings about.
+/// Delivers all messages in flight and those that they trigger, for `HOPS_MAX` rounds.
 fn deliver_all(timeline: &mut Timeline) {
     for _ in 0..HOPS_MAX {
         let mut in_flight = Vec::new();
         timeline.world().for_each_message(&mut |message| in_flight.push(message.id));
         for id in in_flight {
-            // The delivery of one may make another vanish.
+            // This may be refused, because delivering one message can remove another.
             let _ = timeline.act_now(ActionKind::Deliver(id));
         }
     }
 }
 
-/// Every client reads every key, each at another node.
+/// Makes every client read every written key, the clients being spread over the nodes. If `is_quick`,
+/// messages are delivered without delay.
 fn read_all(timeline: &mut Timeline, is_quick: bool) {
     let world = timeline.world();
-    if !world.sheet().operations.contains(&GET) {
+    if !world.descriptor().operations.contains(&GET) {
         return;
     }
     let (clients, nodes) = (world.config().clients, world.config().nodes);
@@ -112,13 +113,13 @@ fn read_all(timeline: &mut Timeline, is_quick: bool) {
         for client in (0..clients).map(ClientId) {
             let node = Some(NodeId(u16::from(client.0) % nodes));
             let operation = Operation::Get { key: key.clone() };
-            // A client that still waits for an answer is left alone.
+            // The request is refused if the client is still waiting for a reply, which is harmless.
             let _ = timeline.act_now(ActionKind::Invoke { client, node, operation });
         }
         if is_quick {
             deliver_all(timeline);
         }
-        // A world's clock stands still where nothing happens.
+        // Count time separately, because the simulation's clock does not advance without events.
         let mut now_ms = timeline.world().now_ms();
         let end_ms = now_ms + u64::from(PROGRESS_MS);
         while now_ms < end_ms && !(0..clients).map(ClientId).all(|client| is_idle(timeline, client))

@@ -6,7 +6,8 @@ use crate::timeline::Timeline;
 use crate::world::Config;
 use stdx::Phrase;
 
-/// Takes over the sites, with the clients and their timeouts, which have to fit the round trips.
+/// Copies the sites and links of `original`, with its clients and their timeouts, which must fit the round
+/// trips.
 pub(super) fn keep_deployment(config: &mut Config, original: &Config) {
     config.sites.clone_from(&original.sites);
     config.links.clone_from(&original.links);
@@ -14,7 +15,8 @@ pub(super) fn keep_deployment(config: &mut Config, original: &Config) {
     config.client = original.client;
 }
 
-/// Now and then, a site fails, recovers or is cut off. Fails as [`tolerance::inject`] does.
+/// With a small probability, makes a random site fail, recover or become cut off. Returns the errors of
+/// [`tolerance::inject`].
 pub(super) fn disturb(timeline: &mut Timeline, chaos: &mut Chaos) -> Result<(), Phrase> {
     let world = timeline.world();
     let site = chaos.below(world.sites().len() as u64) as usize;
@@ -24,14 +26,14 @@ pub(super) fn disturb(timeline: &mut Timeline, chaos: &mut Chaos) -> Result<(), 
         (1..=8, true) => ActionKind::RecoverSite(site as u8),
         _ => return Ok(()),
     };
-    // Clients that stop for good could not show progress in the end.
+    // Without restarts, a failed site's clients would stay down and could not show progress at the end.
     if action.is_about_site() && !world.config().restarts() {
         return Ok(());
     }
     for part in world.prelude(&action) {
         let step = timeline.world().step();
         tolerance::inject(timeline, part)?;
-        // The protocol's fault model does not allow this much.
+        // The action was not taken, so the protocol's fault model does not allow the whole site's change.
         if timeline.world().step() == step {
             return Ok(());
         }

@@ -1,5 +1,5 @@
-//! The last runs of a design's seed: walks of the swarm search, within the design's budget. Timed runs
-//! almost never hold one message back while whole rounds go by.
+//! The last part of each seed of a design (a kind of Python model): random walks of the swarm search, within
+//! the model's budget. They are needed because timed runs almost never delay one message for whole rounds.
 
 use super::{Chaos, Fault, SWARM, Sweep, SweepRun, design, setting_out};
 use crate::explore::{self, Finding, Limits, Progress, Request, Strategy, Way};
@@ -9,13 +9,15 @@ use crate::scenario::{Expectation, Scenario, Step};
 use consistency::Model;
 use stdx::Phrase;
 
-/// The most steps of one seed's walks. A design with costly handlers gets as many as fit into `WORK`.
+/// The maximum number of steps in the random walks of one seed. A model with costly handlers gets only as
+/// many as fit into `WORK` work units.
 const STEPS_MAX: u64 = 2_500;
 const WORK: u64 = 3_000_000;
-/// The walks end early if they have visited each state so often on average.
+/// The random walks end early once they have visited each distinct state this many times on average.
 const VISITS_MAX: u64 = 40;
 
-/// Adds the walks of a seed to its result. `step_work` is the mean work of a step in the timed runs.
+/// Runs the random walks of a seed, and adds their outcome to `run`. `step_work` is the mean cost of a step
+/// in the timed runs, in work units.
 pub(super) fn walk(
     sweep: &mut Sweep<'_>,
     run: &mut SweepRun,
@@ -35,7 +37,7 @@ pub(super) fn walk(
     while search.advance(VISITS_MAX) == Progress::Running
         && search.counts().generated < VISITS_MAX * search.counts().distinct
     {}
-    // The initial state is no step.
+    // The search counts the initial state as generated, but no action led to it.
     run.actions += search.counts().generated.saturating_sub(1);
     let evidence = search.space().evidence();
     sweep.coverage.add(evidence.coverage());
@@ -49,8 +51,8 @@ pub(super) fn walk(
         None => Fault::Violation(format!("violated {property}: {why}")),
     };
     (run.failure, run.is_beyond_budget) = (Some(fault.text().into()), false);
-    let mut failing = explore::tell(&scenario, &found)?.scenario;
-    // As with a timed run, the replay should fail.
+    let mut failing = explore::counterexample_of(&scenario, &found)?.scenario;
+    // Remove the lines that expect the violation, so that a replay reports a failure, as for a timed run.
     failing.steps.retain(|step| {
         !matches!(step, Step::Expect(Expectation::Invariant(..) | Expectation::History(..)))
     });

@@ -1,5 +1,5 @@
-//! The faults that a sweep injects only as far as a protocol claims to tolerate them, and the account of
-//! those that it left out.
+//! Injects faults in a sweep only as far as the protocol claims to tolerate them, and tracks which kinds of
+//! fault never occurred.
 
 use super::{Chaos, design};
 use crate::experiments::actions::{PERIOD_MS, run_until};
@@ -13,7 +13,8 @@ use crate::timeline::{BranchId, Timeline};
 use crate::world::{Config, World};
 use stdx::Phrase;
 
-/// The longest jump of a clock, and the longest that one stands still, in milliseconds.
+/// The largest forward jump of a clock (`JUMP_MS`) and the longest time that a clock is stopped (`STOP_MS`),
+/// in milliseconds.
 const JUMP_MS: u64 = 2_000;
 const STOP_MS: u64 = 200;
 
@@ -32,7 +33,8 @@ fn actions(timeline: &Timeline) -> impl Iterator<Item = &ActionKind> {
     (0..).map_while(|index| timeline.action(BranchId(0), index)).map(|action| &action.kind)
 }
 
-/// Takes an action if it is possible and within the fault model. Fails if a function of `tolerates(…)` does.
+/// Applies an action if it is possible and within the protocol's fault model. Returns an error if a function
+/// given to the model's `tolerates(…)` fails.
 pub(super) fn inject(timeline: &mut Timeline, kind: ActionKind) -> Result<(), Phrase> {
     let world = timeline.world();
     if world.check(&kind).is_err() || world.overrules(&kind) || !design::allows(world, &kind) {
@@ -49,7 +51,7 @@ pub(super) fn inject(timeline: &mut Timeline, kind: ActionKind) -> Result<(), Ph
     let is_tolerated = match kind {
         ActionKind::Crash(node) => is_within(world.tolerance(FaultKind::Crash, node)?, true),
         ActionKind::LoseDisk(node) => is_within(world.tolerance(FaultKind::DiskLoss, node)?, false),
-        // A clock at another rate leaves every bound in the end.
+        // A clock that runs at a different rate would eventually exceed any bound on its skew.
         ActionKind::SetClockRate { node, .. } => {
             !matches!(world.tolerance(FaultKind::ClockSkew, node)?, Tolerance::UpTo(_))
         }
@@ -61,15 +63,16 @@ pub(super) fn inject(timeline: &mut Timeline, kind: ActionKind) -> Result<(), Ph
     Ok(())
 }
 
-/// Now and then, loses a node's disk or skews its clock.
+/// With a small probability, erases a random node's disk or skews its clock, if the protocol tolerates that.
 pub(super) fn strain(timeline: &mut Timeline, chaos: &mut Chaos) -> Result<(), Phrase> {
     let node = NodeId(chaos.below(timeline.world().config().nodes.into()) as u16);
-    // Losses are rare, or a protocol that tolerates only one would always get it before its first write.
+    // Disk loss is rare, or a protocol that tolerates only one would always have it before the first write.
     match chaos.below(40) {
         0 => {
             inject(timeline, ActionKind::Crash(node))?;
             inject(timeline, ActionKind::LoseDisk(node))?;
-            // A node that is back before anybody has missed it is the harder case.
+            // Sometimes restart at once: a node that returns before others notice its crash is the harder
+            // case.
             if chaos.below(2) == 0 {
                 inject(timeline, ActionKind::Restart(node))?;
             }
@@ -92,7 +95,8 @@ pub(super) fn strain(timeline: &mut Timeline, chaos: &mut Chaos) -> Result<(), P
     Ok(())
 }
 
-/// Moves a clock towards either end of its bound. No clock runs backwards, so it stands still to fall behind.
+/// Skews a node's clock ahead or behind, by at most `bound_ms` from true time. A clock cannot run backwards,
+/// so it is stopped for a while to fall behind.
 fn skew_within(timeline: &mut Timeline, node: NodeId, bound_ms: u64, chaos: &mut Chaos) {
     let (local_ms, true_ms) = (timeline.world().clock(node).0, timeline.world().now_ms());
     if chaos.below(2) == 0 {
@@ -118,7 +122,7 @@ const NAMES: [&str; 10] = [
     "Byzantine nodes",
 ];
 
-/// The faults that a budget can name.
+/// The kinds of fault that a model's budget can limit, each with its name in `NAMES`.
 const BUDGETED: [(&str, BudgetedEvent); 8] = [
     ("crashes", BudgetedEvent::Crash),
     ("partitions", BudgetedEvent::Cut),
@@ -138,7 +142,7 @@ impl LeftOut {
         LeftOut(NAMES.into())
     }
 
-    /// Strikes out the faults of a run.
+    /// Removes from the list the kinds of fault that occurred in this run.
     pub fn add(&mut self, timeline: &Timeline) {
         let name = |kind: &ActionKind| match kind {
             ActionKind::Crash(_) => Some("crashes"),
@@ -163,14 +167,14 @@ impl LeftOut {
         }
     }
 
-    /// Strikes out the faults of a search.
+    /// Removes from the list the kinds of fault that occurred in a search.
     pub fn add_search(&mut self, evidence: &Evidence) {
         for (name, _) in BUDGETED.iter().filter(|(_, kind)| evidence.has_spent(*kind)) {
             self.0.retain(|left| left != name);
         }
     }
 
-    /// The gap if the source code declares some of these faults.
+    /// A warning if the model's source code declares faults that occurred in no run.
     pub fn declared(&self, config: &Config) -> Option<Caveat> {
         let may_crash = design::budget(config, BudgetedEvent::Crash) != Some(0)
             && (0..config.nodes).any(|node| config.may_crash(NodeId(node)));

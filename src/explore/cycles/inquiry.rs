@@ -94,5 +94,5 @@ fn relative(worlds: &Worlds) -> TimeModel {
 }
 
 fn has_clients(worlds: &Worlds) -> bool {
-    !worlds.origin().sheet().operations.is_empty()
+    !worlds.origin().descriptor().operations.is_empty()
 }

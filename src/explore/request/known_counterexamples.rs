@@ -18,13 +18,13 @@
 use serde::Serialize;
 use stdx::Phrase;
 
-use crate::protocol::Sheet;
-use crate::protocols::written::{self, examples};
+use crate::protocol::Descriptor;
+use crate::protocols::python::{self, examples};
 use crate::scenario::{Scenario, text};
 use crate::world::Config;
 
 /// The merged tables of the subjects that are written in Rust.
-const TABLE: &str = include_str!("known_counterexamples.txt");
+const TABLE: &str = include_str!("../../generated/counterexamples.txt");
 /// The line from which on the searches are larger ones.
 const LARGER: &str = "==";
 const COLUMN: &str = " | ";
@@ -38,7 +38,7 @@ const NO_RULE: char = '!';
 
 /// A rule, and how a run that breaks without it is found.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Hunt<'a> {
     /// The protocol's stable name.
@@ -103,18 +103,20 @@ impl<'a> Hunt<'a> {
     /// True if it is about the protocol of a scenario. An example counts in every version that a stored link
     /// may carry; of a text that was edited nothing is known.
     pub fn is_about(&self, scenario: &Scenario) -> bool {
-        self.is_about_config(scenario.sheet(), &scenario.config)
+        self.is_about_config(scenario.descriptor(), &scenario.config)
     }
 
-    pub(crate) fn is_about_config(&self, sheet: &Sheet, config: &Config) -> bool {
+    pub(crate) fn is_about_config(&self, descriptor: &Descriptor, config: &Config) -> bool {
         let definition = &config.definition;
         let has_text = || match definition {
-            Some(definition) if sheet.id == written::ID => examples::name_of(definition.source())
-                .is_some_and(|name| self.named.split(' ').nth(1) == Some(name)),
+            Some(definition) if descriptor.id == python::ID => {
+                examples::name_of(definition.source())
+                    .is_some_and(|name| self.named.split(' ').nth(1) == Some(name))
+            }
             _ => text::parse(&self.text).is_ok_and(|own| own.config.definition == *definition),
         };
-        self.protocol == sheet.id
-            && sheet.rule(self.rule).is_some() == self.has_rule
+        self.protocol == descriptor.id
+            && descriptor.rule(self.rule).is_some() == self.has_rule
             && (definition.is_none() || has_text())
     }
 
@@ -147,7 +149,7 @@ pub fn hunts() -> Result<Vec<Hunt<'static>>, Phrase> {
 }
 
 /// These, and those that are found with all rules on.
-pub(crate) fn all_known() -> Result<Vec<Hunt<'static>>, Phrase> {
+pub fn all_known() -> Result<Vec<Hunt<'static>>, Phrase> {
     let mut known = read(TABLE)?;
     known.extend(read(examples::counterexamples())?);
     Ok(known)

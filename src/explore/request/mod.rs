@@ -24,13 +24,12 @@ mod properties;
 
 pub(crate) use defaults::Defaults;
 pub(super) use defaults::add_further_offers;
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) use known_counterexamples::all_known;
+pub use known_counterexamples::all_known;
 pub use known_counterexamples::{Hunt, hunt, hunts};
 pub use options::{SearchOptions, options};
 pub use plan::{Goal, OFFERS_MAX, Plan, Reductions};
-pub(crate) use plan::{budgeted_event_of, leads};
-pub(crate) use properties::LIVENESS;
+pub use plan::{budgeted_event_of, leads};
+pub use properties::LIVENESS;
 pub use properties::{ANSWERED, CONVERGED, Properties, UNREPAIRED};
 pub(super) use properties::{Judged, history_sum};
 
@@ -77,7 +76,10 @@ impl Request {
     /// The request of a person who names nothing.
     pub fn usual(scenario: &Scenario) -> Self {
         let mut request = Request {
-            plan: Plan { wait_ms: plan::usual_wait_ms(scenario), ..Plan::usual(scenario.sheet()) },
+            plan: Plan {
+                wait_ms: plan::usual_wait_ms(scenario),
+                ..Plan::usual(scenario.descriptor())
+            },
             way: Way::default(),
             limits: Limits::default(),
             offers_are_usual: true,
@@ -130,7 +132,7 @@ impl Request {
     /// The bounds of the plan that are still defaults.
     fn defaults(&self, scenario: &Scenario) -> Defaults {
         let plan = &self.plan;
-        let has_usual_offers = self.may_add_offers && plan.has_usual_offers(scenario.sheet());
+        let has_usual_offers = self.may_add_offers && plan.has_usual_offers(scenario.descriptor());
         let is_default = |kind| {
             plan.budget.of(kind) == self.default_budget.of(kind)
                 && !plan.is_narrowed(kind)
@@ -144,7 +146,7 @@ impl Request {
     }
 
     /// The state space of the request, from the end of a scenario's steps.
-    pub(crate) fn worlds(&self, scenario: &Scenario) -> Result<Worlds, Phrase> {
+    pub fn worlds(&self, scenario: &Scenario) -> Result<Worlds, Phrase> {
         let mut worlds = worlds_after(scenario, self.plan.clone())?;
         worlds.defaults = self.defaults(scenario);
         let is_walk = matches!(self.way.strategy, Strategy::Random | Strategy::Swarm);
@@ -153,7 +155,7 @@ impl Request {
 
     /// The same request within another budget, which counts as declared.
     #[cfg(not(target_arch = "wasm32"))]
-    pub(crate) fn within(&self, budget: Budget) -> Self {
+    pub fn within(&self, budget: Budget) -> Self {
         let mut request = self.clone();
         (request.plan.budget, request.default_budget) = (budget, Budget::default());
         request.may_add_offers = false;
@@ -280,7 +282,7 @@ impl Request {
 
 /// The option with which a table of designs removes the faults of the default budget. The other numbers
 /// remain defaults, as they would not after `budget`.
-pub(crate) const NO_DEFAULT_FAULTS: &str = "no-default-faults";
+pub const NO_DEFAULT_FAULTS: &str = "no-default-faults";
 
 /// The options for people.
 const OPTIONS: [&str; 15] = [
@@ -314,7 +316,7 @@ fn add_offer(plan: &mut Plan, scenario: &Scenario, value: &str) -> Result<(), Ph
     let operation = Operation::parse(&words).map_err(|expected| {
         phrase!("expected {0}, found “{1}”", Phrase::choices(&expected), value)
     })?;
-    let known = scenario.sheet().operations;
+    let known = scenario.descriptor().operations;
     if !known.contains(&operation.kind()) {
         let names: Vec<&str> = known.iter().map(|kind| kind.name).collect();
         return Err(match names.is_empty() {
@@ -344,7 +346,7 @@ const ACTS: [(&str, BudgetedEvent); 11] = [
 ];
 
 /// The kind of event that the value of `allow` is.
-pub(crate) fn kind_of_offer(value: &str) -> BudgetedEvent {
+pub fn kind_of_offer(value: &str) -> BudgetedEvent {
     let first = value.split_whitespace().next();
     let act = ACTS.iter().find(|(word, _)| Some(*word) == first);
     act.map_or(BudgetedEvent::Operation, |(_, kind)| *kind)
@@ -375,9 +377,9 @@ fn steps_of(line: &str, scenario: &Scenario) -> Result<Vec<Step>, Phrase> {
 }
 
 fn silence(plan: &mut Plan, scenario: &Scenario, name: &str) -> Result<(), Phrase> {
-    let sheet = scenario.sheet();
-    let timer = sheet.timer(name).ok_or_else(|| {
-        let names: Vec<&str> = sheet.timers.iter().map(|timer| timer.name).collect();
+    let descriptor = scenario.descriptor();
+    let timer = descriptor.timer(name).ok_or_else(|| {
+        let names: Vec<&str> = descriptor.timers.iter().map(|timer| timer.name).collect();
         unknown("a timer", &names, name)
     })?;
     plan.silent_timers |= 1 << timer.0;
@@ -453,7 +455,7 @@ mod tests {
         assert_eq!(plan.budget.of(BudgetedEvent::Timer), 3);
         let offers: Vec<String> = plan.offers.iter().map(ToString::to_string).collect();
         assert_eq!(offers, ["put x 1", "get x"]);
-        assert_eq!(plan.silent_timers, 1 << raft().sheet().timer("heartbeat").unwrap().0);
+        assert_eq!(plan.silent_timers, 1 << raft().descriptor().timer("heartbeat").unwrap().0);
         assert!(plan.asks_leaders && !plan.reductions.equal && plan.reductions.dead);
         assert!(plan.reductions.symmetry);
         assert_eq!((plan.wait_ms, plan.goal.len()), (500, 2));

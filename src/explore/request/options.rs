@@ -9,14 +9,14 @@ use crate::scenario::Scenario;
 
 /// The options of a search.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct SearchOptions {
     /// The kinds of event, and how many of each there are when nothing is said.
     pub budget: Vec<(&'static str, u8)>,
     /// The operations on offer when nothing is said.
     pub offers: Vec<String>,
-    /// The names of the timers that may be silent, in the order of the protocol's sheet.
+    /// The names of the timers that may be silent, in the order of the protocol's descriptor.
     pub timers: Vec<&'static str>,
     /// The usual length of a wait, in milliseconds.
     pub wait_ms: u32,
@@ -41,7 +41,7 @@ pub fn options(scenario: &Scenario) -> SearchOptions {
         // The first stands for all that the protocol declares, which includes its liveness.
         properties: Properties::words().filter(|word| *word != LIVENESS).collect(),
         offers: plan.offers.iter().map(ToString::to_string).collect(),
-        timers: scenario.sheet().timers.iter().map(|timer| timer.name).collect(),
+        timers: scenario.descriptor().timers.iter().map(|timer| timer.name).collect(),
         wait_ms: plan.wait_ms,
         seed: way.seed,
         states: limits.states,

@@ -8,7 +8,7 @@ use crate::model::budget::{Budget, BudgetedEvent, MOST};
 use crate::model::ids::NodeId;
 use crate::model::operation::{Operation, OperationKind, PROPOSE, PUT, TRANSFER, Text};
 use crate::model::view::Shape;
-use crate::protocol::Sheet;
+use crate::protocol::Descriptor;
 use crate::protocol::tolerance::FaultKind;
 use crate::scenario::{Expectation, Scenario, expect};
 use crate::world::{Envelope, SplitWorld, Status, World};
@@ -28,7 +28,7 @@ pub struct Plan {
     /// The other actions on offer, each once. Of a kind of event that stands here nothing else
     /// happens; of other kinds everything may.
     pub acts: Vec<ActionKind>,
-    /// A bit for each timer that never fires, by its place in the protocol's sheet.
+    /// A bit for each timer that never fires, by its place in the protocol's descriptor.
     pub silent_timers: u64,
     /// True if operations are asked of leading nodes alone.
     pub asks_leaders: bool,
@@ -150,7 +150,7 @@ impl Goal {
 }
 
 /// The kind of budgeted event that an action counts as; `None` if it is free or never part of a search.
-pub(crate) fn budgeted_event_of(kind: &ActionKind) -> Option<BudgetedEvent> {
+pub fn budgeted_event_of(kind: &ActionKind) -> Option<BudgetedEvent> {
     Some(match kind {
         ActionKind::Fire { .. } => BudgetedEvent::Timer,
         ActionKind::Crash(_) => BudgetedEvent::Crash,
@@ -167,7 +167,7 @@ pub(crate) fn budgeted_event_of(kind: &ActionKind) -> Option<BudgetedEvent> {
 }
 
 /// True if a node runs and leads.
-pub(crate) fn leads(world: &World, node: NodeId) -> bool {
+pub fn leads(world: &World, node: NodeId) -> bool {
     world.status(node) == Status::Up && world.node_view(node).shape == Shape::Double
 }
 
@@ -224,7 +224,7 @@ impl Plan {
         self.reductions.dead &= config.source().is_none_or(|it| {
             it.declarations.has_obsolete
                 || it.has_lies
-                || !it.sheet.operations.is_empty()
+                || !it.descriptor.operations.is_empty()
                 || !config.restarts()
         });
         self
@@ -241,10 +241,10 @@ impl Plan {
     }
 
     /// The usual plan for a protocol.
-    pub fn usual(sheet: &Sheet) -> Self {
+    pub fn usual(descriptor: &Descriptor) -> Self {
         Plan {
             budget: Budget::usual(),
-            offers: covering_offers(sheet),
+            offers: covering_offers(descriptor),
             acts: Vec::new(),
             silent_timers: 0,
             asks_leaders: false,
@@ -257,15 +257,15 @@ impl Plan {
     }
 
     /// True if clients may call the operations of [`Plan::usual`], and no others.
-    pub(crate) fn has_usual_offers(&self, sheet: &Sheet) -> bool {
-        self.offers == covering_offers(sheet)
+    pub(crate) fn has_usual_offers(&self, descriptor: &Descriptor) -> bool {
+        self.offers == covering_offers(descriptor)
     }
 }
 
 /// The budget of a search that names none. For source code it has each kind of event that has a handler.
 pub(super) fn usual_budget(scenario: &Scenario) -> Budget {
     if scenario.config.module().is_some_and(|module| !module.is_raft()) {
-        let has_commands = !scenario.sheet().commands.is_empty();
+        let has_commands = !scenario.descriptor().commands.is_empty();
         let reads_clock = scenario.config.declares(|it| it.reads_clock);
         return (Budget::usual().with(BudgetedEvent::Command, has_commands.into()))
             .with(BudgetedEvent::Wait, reads_clock.into());
@@ -276,7 +276,7 @@ pub(super) fn usual_budget(scenario: &Scenario) -> Budget {
     if let Some(declared) = scenario.config.declared_budget() {
         return declared;
     }
-    let sheet = scenario.sheet();
+    let descriptor = scenario.descriptor();
     // Forged messages multiply the states.
     let (each, fault) = match scenario.config.has_lies() {
         true => (1, BudgetedEvent::Liar),
@@ -294,9 +294,9 @@ pub(super) fn usual_budget(scenario: &Scenario) -> Budget {
         _ => 1,
     };
     (Budget::default().with(fault, faults))
-        .with(BudgetedEvent::Operation, count(sheet.operations.len()))
-        .with(BudgetedEvent::Timer, count(sheet.timers.len()))
-        .with(BudgetedEvent::Command, count(sheet.commands.len() - design.actions))
+        .with(BudgetedEvent::Operation, count(descriptor.operations.len()))
+        .with(BudgetedEvent::Timer, count(descriptor.timers.len()))
+        .with(BudgetedEvent::Command, count(descriptor.commands.len() - design.actions))
         .with(BudgetedEvent::Wait, count(design.reads_clock.into()))
 }
 
@@ -318,10 +318,10 @@ fn example(kind: &OperationKind) -> Option<Operation> {
 }
 
 /// The usual operations that a protocol has; for source code, also one for each other handler.
-fn covering_offers(sheet: &Sheet) -> Vec<Operation> {
-    let mut offers = usual_offers(sheet);
-    offers.retain(|offer| sheet.operations.contains(&offer.kind()));
-    for kind in sheet.operations.iter().filter(|_| sheet.id == crate::protocols::WRITTEN) {
+fn covering_offers(descriptor: &Descriptor) -> Vec<Operation> {
+    let mut offers = usual_offers(descriptor);
+    offers.retain(|offer| descriptor.operations.contains(&offer.kind()));
+    for kind in descriptor.operations.iter().filter(|_| descriptor.id == crate::protocols::PYTHON) {
         if offers.iter().any(|offer| offer.kind() == *kind) {
             continue;
         }
@@ -338,19 +338,19 @@ fn covering_offers(sheet: &Sheet) -> Vec<Operation> {
 
 /// Two writes of one key and two reads, two proposals, or two payments; of other operations each twice, since
 /// two clients may want the same.
-fn usual_offers(sheet: &Sheet) -> Vec<Operation> {
+fn usual_offers(descriptor: &Descriptor) -> Vec<Operation> {
     let text = |text: &str| Text::from(text);
     let put = |key: &str, value: &str| Operation::Put { key: text(key), value: text(value) };
     let get = || Operation::Get { key: text("x") };
-    if sheet.operations.contains(&PROPOSE) {
+    if descriptor.operations.contains(&PROPOSE) {
         ["a", "b", "c"].map(|value| Operation::Propose { value: text(value) }).to_vec()
-    } else if sheet.operations.contains(&TRANSFER) && sheet.operations.len() == 3 {
+    } else if descriptor.operations.contains(&TRANSFER) && descriptor.operations.len() == 3 {
         let pay = |amount| Operation::Transfer { payer: text("a"), payee: text("b"), amount };
         vec![put("a", "9"), pay(1), pay(2), Operation::Get { key: text("a") }]
-    } else if sheet.operations.contains(&PUT) {
+    } else if descriptor.operations.contains(&PUT) {
         vec![put("x", "1"), put("x", "2"), get(), get()]
     } else {
-        let twice = sheet.operations.iter().flat_map(|kind| [example(kind), example(kind)]);
+        let twice = descriptor.operations.iter().flat_map(|kind| [example(kind), example(kind)]);
         twice.flatten().take(OFFERS_MAX).collect()
     }
 }

@@ -47,7 +47,7 @@ pub const UNREPAIRED: &str = "answered-unrepaired";
 /// The word for replicas that come to agree.
 pub const CONVERGED: &str = "converged";
 /// The word for the `eventually_` functions of source code.
-pub(crate) const LIVENESS: &str = "liveness";
+pub const LIVENESS: &str = "liveness";
 
 impl Properties {
     /// The protocol's invariants alone.

@@ -32,7 +32,11 @@ pub fn search_caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     }
     let mut coverage = evidence.coverage;
     coverage.miss(RuleSet(evidence.outlook.missed));
-    caveats.extend(coverage.caveats(origin.sheet(), origin.config(), origin.rules_off_anywhere()));
+    caveats.extend(coverage.caveats(
+        origin.descriptor(),
+        origin.config(),
+        origin.rules_off_anywhere(),
+    ));
     caveats.extend(known_violation(worlds).filter(|_| plan.goal.is_empty()));
     if let [Goal::Leaders(1) | Goal::Expect(Expectation::Leader(Some(_)))] = plan.goal[..] {
         // That no node can win is the answer to this search.
@@ -59,27 +63,27 @@ pub fn search_caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
 /// The gap if the default budget is too small for what is known to go wrong without a rule.
 fn known_violation(worlds: &Worlds) -> Option<Caveat> {
     let (origin, plan) = (worlds.origin(), worlds.plan());
-    let (sheet, off) = (origin.sheet(), origin.rules_off_anywhere());
+    let (descriptor, off) = (origin.descriptor(), origin.rules_off_anywhere());
     let is_default = !plan.budget.is_empty() && plan.budget == worlds.defaults.budget;
     if !is_default || off == RuleSet::default() || !plan.properties.invariants {
         return None;
     }
-    hunts().ok()?.iter().filter(|hunt| hunt.is_about_config(sheet, origin.config())).find_map(|hunt| {
-        let property = sheet.invariants.iter().find(|it| Some(it.id) == hunt.property)?;
+    hunts().ok()?.iter().filter(|hunt| hunt.is_about_config(descriptor, origin.config())).find_map(|hunt| {
+        let property = descriptor.invariants.iter().find(|it| Some(it.id) == hunt.property)?;
         let text = phrase!(
             "Without the rule {0}, a known run beyond the default budget or on another cluster violates {1}. \
              Search for it with --counterexample {0}, or declare a budget.",
             hunt.rule,
             property.id
         );
-        off.contains(sheet.rule(hunt.rule)?).then(|| Caveat::gap(UNTESTED_RULES, text))
+        off.contains(descriptor.rule(hunt.rule)?).then(|| Caveat::gap(UNTESTED_RULES, text))
     })
 }
 
 /// The properties that were declared or asked for, and not looked at.
 fn unchecked(worlds: &Worlds) -> Vec<Caveat> {
     let (origin, plan, mut caveats) = (worlds.origin(), worlds.plan(), Vec::new());
-    let name = |invariant: u8| origin.sheet().invariants[usize::from(invariant)].id;
+    let name = |invariant: u8| origin.descriptor().invariants[usize::from(invariant)].id;
     let ignored: Vec<&str> = worlds.ignored().iter().map(|it| name(it.invariant)).collect();
     if !ignored.is_empty() {
         let text = phrase!("Already violated at the start, so ignored: {0}.", ignored.join(", "));
@@ -140,12 +144,15 @@ fn untested_asserts(origin: &World, evidence: &Evidence) -> Option<Caveat> {
 
 /// Without requests, only elections and views are left to test. A built-in protocol may have neither.
 fn without_requests(origin: &World, evidence: &Evidence) -> Option<Caveat> {
-    let (sheet, config) = (origin.sheet(), origin.config());
-    if sheet.operations.is_empty() || evidence.coverage.has_requests() || !config.disks.is_empty() {
+    let (descriptor, config) = (origin.descriptor(), origin.config());
+    if descriptor.operations.is_empty()
+        || evidence.coverage.has_requests()
+        || !config.disks.is_empty()
+    {
         return None;
     }
     // These periods number the leaders.
-    let has_leaders = ["term", "ballot", "view", "epoch"].contains(&sheet.period);
+    let has_leaders = ["term", "ballot", "view", "epoch"].contains(&descriptor.period);
     let text =
         "No client sent a request, so the properties of the data were not tested.".to_owned();
     let inconclusive = config.definition.is_none() && !has_leaders && origin.step() == 0;
@@ -175,10 +182,10 @@ fn missing_faults(origin: &World, plan: &Plan, evidence: &Evidence) -> Option<Ca
 
 /// The allowed operations and actions that were possible in no state.
 fn idle_offers(origin: &World, plan: &Plan, happened: u32) -> Option<Caveat> {
-    let act = |kind: &ActionKind| text::print_step(origin.sheet(), &Step::Act(kind.clone()));
+    let act = |kind: &ActionKind| text::print_step(origin.descriptor(), &Step::Act(kind.clone()));
     let all = plan.offers.iter().map(Say::said).chain(plan.acts.iter().map(act));
     // The default operations are on offer even where the budget has none.
-    let first = if plan.has_usual_offers(origin.sheet()) { plan.offers.len() } else { 0 };
+    let first = if plan.has_usual_offers(origin.descriptor()) { plan.offers.len() } else { 0 };
     let idle = all.enumerate().skip(first).filter(|(place, _)| happened >> place & 1 == 0);
     let idle: Vec<Phrase> = idle.map(|(_, line)| line).collect();
     let text =
@@ -287,17 +294,17 @@ fn clock(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat> {
 
 pub(super) fn cluster_size(origin: &World) -> Phrase {
     let config = origin.config();
-    let clients = if origin.sheet().operations.is_empty() { 0 } else { config.clients };
+    let clients = if origin.descriptor().operations.is_empty() { 0 } else { config.clients };
     phrase!("One cluster was searched (nodes: {0}, clients: {1}).", config.nodes, clients)
 }
 
 /// The kinds of event that the budget lacks, and that could have happened.
 pub(super) fn absent_kinds(origin: &World, plan: &Plan) -> Vec<&'static str> {
-    let (sheet, config) = (origin.sheet(), origin.config());
+    let (descriptor, config) = (origin.descriptor(), origin.config());
     let applies = |word: &&str| match (config.design().filter(|design| design.is_declared), *word) {
-        (Some(_), "operations" | "retries" | "give-ups") => !sheet.operations.is_empty(),
-        (Some(_), "timers") => !sheet.timers.is_empty(),
-        (Some(design), "commands") => sheet.commands.len() > design.actions,
+        (Some(_), "operations" | "retries" | "give-ups") => !descriptor.operations.is_empty(),
+        (Some(_), "timers") => !descriptor.timers.is_empty(),
+        (Some(design), "commands") => descriptor.commands.len() > design.actions,
         (Some(design), "waits") => design.reads_clock,
         (Some(design), "jumps") => design.reads_clock || design.has_ordered_timers,
         (Some(_), "liars") => config.has_lies(),
@@ -391,7 +398,7 @@ pub fn run_caveats(worlds: &Worlds, run: &FoundRun) -> Vec<Caveat> {
     let sees_running_alone = |it: &language::Handler| {
         !(it.inputs.is_empty() || it.reads_everyone() || it.reads_messages() || it.reads_before())
     };
-    let mut own = world.sheet().invariants.iter().zip(&program.invariants);
+    let mut own = world.descriptor().invariants.iter().zip(&program.invariants);
     if let Finding::Violation { property, .. } = &run.finding
         && own.any(|(invariant, function)| invariant.id == property && sees_running_alone(function))
         && !down.is_empty()
@@ -414,7 +421,7 @@ fn overtaken_timer(
     let span_ms = |(node, timer): (NodeId, TimerId)| {
         world.timers(node).iter().find(|info| info.timer == timer).map_or(0, |info| info.span_ms)
     };
-    let name = |timer: TimerId| world.sheet().timers[usize::from(timer.0)].name;
+    let name = |timer: TimerId| world.descriptor().timers[usize::from(timer.0)].name;
     // Timers of one name differ by chance alone.
     let is_overtaken =
         |other: &&(NodeId, TimerId)| other.1 != fired.1 && span_ms(**other) < span_ms(fired);

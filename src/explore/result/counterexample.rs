@@ -36,8 +36,8 @@ impl FoundRun {
 
 /// A run in every form that people and programs read.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Story {
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct Counterexample {
     /// The run as a scenario that expects what was found.
     #[serde(skip)]
     pub scenario: Scenario,
@@ -46,7 +46,7 @@ pub struct Story {
     /// Its link.
     pub link: String,
     /// Its actions, each as a line of the scenario.
-    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<stdx::Untranslated>"))]
     pub lines: Vec<Phrase>,
 }
 
@@ -65,19 +65,19 @@ pub struct Caption {
 ///
 /// # Errors
 /// An action that the timeline refuses: the search and the timeline disagree, a bug.
-pub fn tell(scenario: &Scenario, run: &FoundRun) -> Result<Story, Phrase> {
-    tell_with(scenario, run, None)
+pub fn counterexample_of(scenario: &Scenario, run: &FoundRun) -> Result<Counterexample, Phrase> {
+    captioned_counterexample_of(scenario, run, None)
 }
 
-/// Tells a run as [`tell`] does, under a caption.
+/// Tells a run as [`counterexample_of`] does, under a caption.
 ///
 /// # Errors
-/// As [`tell`].
-pub fn tell_with(
+/// As [`counterexample_of`].
+pub fn captioned_counterexample_of(
     scenario: &Scenario,
     run: &FoundRun,
     caption: Option<&Caption>,
-) -> Result<Story, Phrase> {
+) -> Result<Counterexample, Phrase> {
     let FoundRun { actions, finding, goal } = run;
     let mut timeline = Timeline::open(scenario.clone()).map_err(|error| error.said())?;
     let begun = timeline.length(BranchId(0));
@@ -134,7 +134,7 @@ pub fn tell_with(
         .ok()
         .map(|told| told.record(Moment { branch: BranchId(0), index: told.length(BranchId(0)) }));
     let link = link::encode(&Link { scenario: told.clone(), recorded });
-    Ok(Story { text: text::print(&told), link, lines, scenario: told })
+    Ok(Counterexample { text: text::print(&told), link, lines, scenario: told })
 }
 
 /// A reason as a note. Of that for a loop the first clause is enough: the page and the transcript show the
@@ -197,7 +197,7 @@ fn afterwards(timeline: &Timeline, end: Moment, property: &str, has_note: bool) 
 
 /// Gives source code with operations a second client: a conflict takes two, and it begins with one.
 pub fn add_second_client(scenario: &mut Scenario) {
-    if scenario.config.definition.is_some() && !scenario.sheet().operations.is_empty() {
+    if scenario.config.definition.is_some() && !scenario.descriptor().operations.is_empty() {
         scenario.config.clients = scenario.config.clients.max(2);
     }
 }

@@ -38,7 +38,7 @@ pub trait Exploration {
     /// The run cannot be repeated, a bug.
     fn run(&self) -> Result<Option<FoundRun>, Phrase>;
 
-    /// The scenario from whose end the search began, for [`crate::explore::tell`].
+    /// The scenario from whose end the search began, for [`crate::explore::counterexample_of`].
     fn scenario(&self) -> &Scenario;
 
     /// What the found run assumes; without one, what was not checked.
@@ -59,7 +59,7 @@ pub trait Exploration {
 
 /// The progress of an exploration, as plain data.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct ExplorationView {
     /// [`Progress::word`].
@@ -88,7 +88,7 @@ pub struct ExplorationView {
     /// The stable name of the property that is false, where one is.
     pub property: Option<String>,
     /// Why it is false, or what goal was reached; nothing where nothing was found.
-    #[cfg_attr(test, ts(as = "Option<stdx::Untranslated>"))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<stdx::Untranslated>"))]
     pub why: Option<Phrase>,
 }
 

@@ -67,7 +67,7 @@ fn repeated_run(search: &dyn Search<Worlds>) -> Result<Option<FoundRun>, Phrase>
 }
 
 /// A run to a state in which nothing can happen any more, if a complete search has met one.
-pub(crate) fn dead_end_run(worlds: &Worlds) -> Option<FoundRun> {
+pub fn dead_end_run(worlds: &Worlds) -> Option<FoundRun> {
     let (worlds, steps) = worlds.way_to_dead_end()?;
     let steps = fewer_steps(&worlds, &worlds.initial().pop()?, steps, &Finding::Goal);
     let actions = worlds.actions(&steps)?;

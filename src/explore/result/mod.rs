@@ -15,11 +15,12 @@ mod undecided;
 pub use caveats::{run_caveats, search_caveats};
 pub use conclusion::SearchFacts;
 pub use counterexample::{
-    Caption, FoundRun, Story, add_second_client, searchable, tell, tell_with,
+    Caption, Counterexample, FoundRun, add_second_client, captioned_counterexample_of,
+    counterexample_of, searchable,
 };
 pub use exploration::{Exploration, ExplorationView, open, worlds_after};
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) use found::dead_end_run;
+pub use found::dead_end_run;
 pub use found::run_of;
 pub use minimise::minimise;
 pub use preview::{After, after};

@@ -8,7 +8,7 @@ use crate::world::{Refusal, World};
 
 /// The state that an action leads to.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct After {
     /// The action, as a line of a scenario.
     pub text: Phrase,
@@ -33,7 +33,7 @@ pub fn after(world: &World, kind: ActionKind) -> Result<After, Refusal> {
     next.apply(&kind.at(world.now_ms()))?;
     let before = world.violations().len();
     let broken = next.violations().iter().skip(before);
-    let invariants = next.sheet().invariants;
+    let invariants = next.descriptor().invariants;
     let violated =
         broken.map(|violation| invariants[usize::from(violation.invariant)].id).collect();
     let (here, there) = (world.cluster_fingerprint(), next.cluster_fingerprint());

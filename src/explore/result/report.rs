@@ -15,24 +15,24 @@ use stdx::{Phrase, phrase};
 
 /// What a search has checked.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct SearchReport {
     /// The properties that were declared or asked for.
     pub properties: Vec<PropertyReport>,
     /// The model that was searched, in sentences.
-    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<stdx::Untranslated>"))]
     pub assumptions: Vec<Phrase>,
     /// What lay outside it, in sentences.
-    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<stdx::Untranslated>"))]
     pub not_tried: Vec<Phrase>,
     /// The kinds of event in the budget, each with its number.
     pub budget: Vec<(&'static str, u8)>,
     /// The kinds that it lacks, and that could have happened.
     pub absent_kinds: Vec<&'static str>,
     /// The sentences above that restate those two, for a reader who shows them in another way.
-    #[cfg_attr(test, ts(as = "Vec<stdx::Untranslated>"))]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<stdx::Untranslated>"))]
     pub budget_sentences: Vec<Phrase>,
     /// The handlers of source code, by line.
     pub handlers: Vec<HandlerReport>,
@@ -53,7 +53,7 @@ impl SearchReport {
 
 /// A property and its verdict.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct PropertyReport {
     /// The name of its function, or its id.
@@ -70,7 +70,7 @@ pub struct PropertyReport {
 
 /// A handler and its use.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct HandlerReport {
     /// The name of its function.
@@ -98,7 +98,8 @@ pub fn search_report(
     let mut not_tried: Vec<Phrase> = absent_in_words(&absent_kinds).into_iter().collect();
     let mut budget_sentences = not_tried.clone();
     budget_sentences.extend(budget_in_words(budget));
-    let caveats = evidence.coverage.caveats(origin.sheet(), origin.config(), Default::default());
+    let caveats =
+        evidence.coverage.caveats(origin.descriptor(), origin.config(), Default::default());
     not_tried.extend(
         caveats.into_iter().filter(|it| is_telling && it.kind == "handlers").map(|it| it.text),
     );
@@ -173,7 +174,7 @@ fn properties(
         line: 0,
         verdict,
     };
-    for (place, invariant) in origin.sheet().invariants.iter().enumerate() {
+    for (place, invariant) in origin.descriptor().invariants.iter().enumerate() {
         let was_violated = worlds.ignored().iter().any(|it| usize::from(it.invariant) == place);
         let function = program.and_then(|program| program.invariants.get(place));
         let is_untested = evidence.coverage.lacks_facts(origin.config(), place)
@@ -235,7 +236,8 @@ fn assumptions(worlds: &Worlds) -> Vec<Phrase> {
     if may_crash && !stable.is_empty() && !worlds.plan().is_narrowed(BudgetedEvent::Crash) {
         all.push(phrase!("These nodes never crash: {0}.", stable.join(", ")));
     }
-    let (has_timers, loses) = (!origin.sheet().timers.is_empty(), config.crash_loses_messages());
+    let (has_timers, loses) =
+        (!origin.descriptor().timers.is_empty(), config.crash_loses_messages());
     let is_in_order = design.is_some_and(|it| it.has_ordered_timers);
     let reads_clock = design.is_some_and(|it| it.reads_clock);
     all.extend(super::bounds::longest_jump(worlds));

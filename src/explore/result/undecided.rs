@@ -119,8 +119,8 @@ pub(super) fn slow_message(worlds: &Worlds) -> Option<Caveat> {
 }
 
 fn may_assume_fast_messages(worlds: &Worlds) -> bool {
-    let (sheet, design) = (worlds.origin().sheet(), worlds.origin().config().design());
+    let (descriptor, design) = (worlds.origin().descriptor(), worlds.origin().config().design());
     design.is_some_and(|it| it.is_declared && !it.messages_outrun_timers())
-        && !sheet.timers.is_empty()
-        && !sheet.messages.is_empty()
+        && !descriptor.timers.is_empty()
+        && !descriptor.messages.is_empty()
 }

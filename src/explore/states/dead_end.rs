@@ -37,9 +37,9 @@ impl Worlds {
     /// True if nothing but a fault can ever happen in a state of a user-defined model. Always false for
     /// models with client operations or commands, since those could happen at any time.
     pub(super) fn is_dead_end(&self, state: &SearchState) -> bool {
-        let (sheet, design) = (self.origin().sheet(), self.origin().config().design());
-        design.is_some_and(|it| it.is_declared && sheet.commands.len() == it.actions)
-            && sheet.operations.is_empty()
+        let (descriptor, design) = (self.origin().descriptor(), self.origin().config().design());
+        design.is_some_and(|it| it.is_declared && descriptor.commands.len() == it.actions)
+            && descriptor.operations.is_empty()
             && self.is_repaired(state)
             && state.base.enabled(&self.bases, self.plan()).fair.iter().all(|it| it.0.is_action())
             && !self.has_successor(state, Scope::All)

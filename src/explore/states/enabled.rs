@@ -98,7 +98,7 @@ impl MoveList<'_> {
             self.budgeted(BudgetedEvent::Timer, Move::Act(ActionKind::Fire { node, timer }));
         }
         self.fair.extend(world.timer_ids(node).map(|timer| ActionKind::Fire { node, timer }));
-        let (config, commands) = (world.config(), 0..world.sheet().commands.len() as u8);
+        let (config, commands) = (world.config(), 0..world.descriptor().commands.len() as u8);
         for action in commands.clone().filter(|command| config.is_action(*command)) {
             self.moves.push((Move::Act(ActionKind::NodeAction { node, action }), None, 0));
             self.fair.push(ActionKind::NodeAction { node, action });

@@ -19,7 +19,7 @@ use crate::model::budget::BudgetedEvent;
 use crate::model::ids::NodeId;
 use crate::protocol::machine::Renamer;
 use crate::protocol::symmetry::Renaming;
-use crate::protocols::written::symmetry;
+use crate::protocols::python::symmetry;
 use crate::world::{Component, SplitWorld, World};
 use stdx::fingerprint_table::FingerprintTable;
 use stdx::stable_hash::{hash_of, scramble};
@@ -73,7 +73,7 @@ impl Orbits {
         let code = config
             .code()
             .filter(|it| plan.reductions.symmetry && it.program().design().is_symmetric())?;
-        let has_clients = !origin.sheet().operations.is_empty();
+        let has_clients = !origin.descriptor().operations.is_empty();
         let obstacles = [
             (config.declares(|it| it.reads_clock), "the code calls now()"),
             (config.has_lies(), "the code has lies()"),

@@ -40,7 +40,7 @@ use crate::history::promise::is_telling;
 use crate::model::budget::{Budget, BudgetedEvent};
 use crate::model::cutoff::{Cutoff, Cutoffs};
 use crate::model::ids::{Endpoint, NodeId};
-use crate::protocol::Sheet;
+use crate::protocol::Descriptor;
 use crate::protocol::node_module::DigestCheck;
 use crate::world::{SplitWorld, Violation, World};
 use stdx::sorted_map::SortedMap;
@@ -196,7 +196,7 @@ impl Worlds {
         let bases = BaseStates::new(Renamings::new(&origin, &plan), history_since);
         let judged = Judged::default();
         let keeps_order = origin.keeps_order();
-        let Sheet { messages, timers, operations, commands, .. } = origin.sheet();
+        let Descriptor { messages, timers, operations, commands, .. } = origin.descriptor();
         let handlers = 1 + messages.len() + timers.len() + operations.len() + commands.len();
         Worlds {
             needs_worlds: match plan.goal.is_empty() {
@@ -385,7 +385,7 @@ impl Worlds {
     pub(in crate::explore) fn end_first_search(&self, is_complete: bool) {
         self.set_counting(false);
         self.cycle_evidence().follows_complete_search = is_complete;
-        if self.origin.sheet().invariants.len() > 1 {
+        if self.origin.descriptor().invariants.len() > 1 {
             self.within_budget.get_or_init(|| locked(&self.bases.evidence).clone());
         }
     }
@@ -478,7 +478,7 @@ impl Worlds {
     fn violated(&self, violations: &[Violation]) -> Option<Finding> {
         let violation = violations.get(self.ignored().len());
         let violation = violation.filter(|_| self.plan.properties.invariants)?;
-        let invariant = &self.origin.sheet().invariants[usize::from(violation.invariant)];
+        let invariant = &self.origin.descriptor().invariants[usize::from(violation.invariant)];
         let property = invariant.id.to_owned();
         Some(Finding::Violation { property, why: violation.why.clone(), goal: None })
     }

@@ -10,7 +10,7 @@ use crate::scenario::link::address::Address;
 
 const FRAME: &str = "iframe";
 
-pub(crate) struct LiveRun {
+pub struct LiveRun {
     /// As in [`Found`].
     pub line: usize,
     pub claim: Claim,
@@ -21,7 +21,7 @@ pub(crate) struct LiveRun {
     pub form: Form,
 }
 
-pub(crate) enum Form {
+pub enum Form {
     Fence,
     /// A frame, or a code block in HTML.
     Html,
@@ -29,7 +29,7 @@ pub(crate) enum Form {
     Element(Option<usize>),
 }
 
-pub(crate) fn runs(document: &str) -> Vec<LiveRun> {
+pub fn runs(document: &str) -> Vec<LiveRun> {
     let (lines, lower) = (Lines::of(document), document.to_ascii_lowercase());
     let marked = claims(".md", document).into_iter().filter_map(|found| marked(found, &lower));
     let frames = html::take_tags(&mut document.to_owned(), FRAME);
@@ -98,7 +98,7 @@ fn hidden(lines: &Lines<'_>, runs: &[LiveRun]) -> Vec<Range<usize>> {
 
 /// The texts before and after a Markdown image in place of `span`, which make the image a paragraph of the
 /// same list item or quotation.
-pub(crate) fn padding(document: &str, span: &Range<usize>) -> [String; 2] {
+pub fn padding(document: &str, span: &Range<usize>) -> [String; 2] {
     let mut above = document[..span.start].rsplit('\n');
     let mut below = document[span.end..].split('\n');
     let (prefix, suffix) = (above.next().unwrap_or_default(), below.next().unwrap_or_default());

@@ -7,8 +7,7 @@ mod element;
 mod html;
 #[cfg(not(target_arch = "wasm32"))]
 mod links;
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) mod live;
+pub mod live;
 mod markdown;
 #[cfg(not(target_arch = "wasm32"))]
 mod notebook;
@@ -30,12 +29,10 @@ pub struct Found {
     /// What is to be checked.
     pub claim: Claim,
     /// `None` for a link, and for code that only looks like a scenario.
-    #[cfg_attr(not(any(test, target_arch = "wasm32")), expect(dead_code, reason = "for `render`"))]
     markup: Option<Markup>,
 }
 
 /// The markup that makes a run live in a page, by its offsets in the document.
-#[cfg_attr(not(any(test, target_arch = "wasm32")), expect(dead_code, reason = "for `render`"))]
 enum Markup {
     Fence(Range<usize>),
     HtmlCode(Range<usize>),
@@ -60,7 +57,7 @@ pub enum Claim {
 
 /// A part of a document that may hold a run, and that cannot be checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Unchecked {
+pub enum Unchecked {
     /// An element of which a template or a script gives the run, or another attribute.
     ComputedElement,
     /// An element whose start tag does not end.
@@ -73,7 +70,7 @@ pub(crate) enum Unchecked {
 
 /// The claims of a document, and its unchecked parts after their lines.
 #[derive(Default)]
-pub(crate) struct Survey {
+pub struct Survey {
     pub found: Vec<Found>,
     #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "for `check`"))]
     pub unchecked: Vec<(usize, Unchecked)>,
@@ -115,7 +112,7 @@ pub fn claims(name: &str, document: &str) -> Vec<Found> {
 }
 
 /// Like [`claims`], with the parts that cannot be checked.
-pub(crate) fn survey(name: &str, document: &str) -> Survey {
+pub fn survey(name: &str, document: &str) -> Survey {
     #[cfg(not(target_arch = "wasm32"))]
     if notebook::is_notebook(name, document) {
         return notebook::survey(document);

@@ -5,8 +5,8 @@ use stdx::Phrase;
 
 /// An entry, row, step or member.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub(crate) struct Cell {
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct Cell {
     /// Its first index, or the node that it is.
     pub at: u64,
     /// Its last index.
@@ -23,9 +23,9 @@ pub(crate) struct Cell {
 
 /// States look alike in all parts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum CellState {
+pub enum CellState {
     /// Solid: committed, chosen or done.
     #[default]
     Settled,

@@ -8,39 +8,37 @@
 macro_rules! picture_types {
     ($($item:item)*) => {$(
         #[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize)]
-        #[cfg_attr(test, derive(ts_rs::TS))]
+        #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
         #[serde(rename_all = "camelCase")]
         $item
     )*};
 }
 
 mod cell;
-#[cfg(test)]
-pub(crate) mod listing;
 mod node;
 mod panels;
 mod parts;
-pub(crate) mod shorter;
+pub mod shorter;
 
 use super::ids::{Endpoint, NodeId};
 use crate::model::text;
-pub(crate) use cell::*;
-pub(crate) use node::*;
-pub(crate) use panels::*;
-pub(crate) use parts::*;
+pub use cell::*;
+pub use node::*;
+pub use panels::*;
+pub use parts::*;
 use stdx::{Phrase, Say};
 
 /// The most nodes that get tiles. The figure of a larger cluster is its summary alone.
-pub(crate) const TILED_NODES_MAX: u16 = 9;
+pub const TILED_NODES_MAX: u16 = 9;
 
 /// Typed characters that no request can hold, each with the one that stands for it.
-pub(crate) const STAND_INS: [(char, char); 2] = [(' ', '␣'), ('#', '＃')];
+pub const STAND_INS: [(char, char); 2] = [(' ', '␣'), ('#', '＃')];
 
 /// The placement of a figure's tiles.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum Arrangement {
+pub enum Arrangement {
     /// Around a circle.
     #[default]
     Circle,
@@ -62,63 +60,63 @@ picture_types! {
     /// The figure of a cluster at one step.
     pub struct Picture {
         /// The page sets `sites` and `sessions` once it has loaded their figures.
-        #[cfg_attr(test, ts(type = "Arrangement | \"sites\" | \"sessions\""))]
-        pub(crate) arrangement: Arrangement,
+        #[cfg_attr(feature = "typescript", ts(type = "Arrangement | \"sites\" | \"sessions\""))]
+        pub arrangement: Arrangement,
         /// The names of the tiers, from the top; a name may be empty.
         #[serde(serialize_with = "text::names")]
-        pub(crate) tiers: Vec<Phrase>,
+        pub tiers: Vec<Phrase>,
         /// By node, the name of its fixed role, which the page shows in place of the id. A node without
         /// an entry, or with an empty one, keeps its id.
         #[serde(serialize_with = "text::names")]
-        pub(crate) names: Vec<Phrase>,
+        pub names: Vec<Phrase>,
         /// One tile for each node in order, then the tiles of nodes that stand in a second tier.
-        pub(crate) tiles: Vec<Tile>,
+        pub tiles: Vec<Tile>,
         /// The parts that belong to no single tile.
-        pub(crate) parts: Vec<Part>,
+        pub parts: Vec<Part>,
         /// By kind of message; kinds beyond the end have the default style.
-        pub(crate) kinds: Vec<KindStyle>,
+        pub kinds: Vec<KindStyle>,
         /// The most important trace comes first.
-        pub(crate) traces: Vec<Trace>,
+        pub traces: Vec<Trace>,
         /// The messages in flight that differ from the default style.
-        pub(crate) messages: Vec<MessageStyle>,
+        pub messages: Vec<MessageStyle>,
         #[serde(skip)]
-        pub(crate) link_labels: Vec<LinkLabel>,
+        pub link_labels: Vec<LinkLabel>,
         /// By client; clients beyond the end have the defaults.
-        pub(crate) clients: Vec<Client>,
+        pub clients: Vec<Client>,
         /// The callouts of the present note that still hold, in both languages.
-        pub(crate) callouts: Vec<Callout>,
+        pub callouts: Vec<Callout>,
         /// The nodes at which this step has violated a property; by default the node that acted.
-        pub(crate) blamed: Vec<u16>,
+        pub blamed: Vec<u16>,
         /// The nodes that this step has changed, if it is an action on `everyone`.
-        pub(crate) changed: Vec<u16>,
+        pub changed: Vec<u16>,
         /// True if space is kept for groups, also while there are none.
         pub(crate) has_groups: bool,
         /// True if the run has sites, whose boxes replace the arrangement.
-        pub(crate) has_sites: bool,
+        pub has_sites: bool,
         /// True for a run of SQL, whose figure of sessions replaces the arrangement.
         pub(crate) has_sessions: bool,
         /// True if the protocol is defined by source code.
-        pub(crate) has_source: bool,
+        pub has_source: bool,
         /// True if the scenario or its source code declares a table of designs.
-        pub(crate) has_table: bool,
+        pub has_table: bool,
         /// True if the scenario itself declares that table.
-        pub(crate) is_table: bool,
+        pub is_table: bool,
         /// True if the run was derived from the table's scenario, as a cell's run is.
-        pub(crate) is_cell: bool,
+        pub is_cell: bool,
         /// The cut links from and to clients.
-        pub(crate) client_cuts: Vec<Link>,
+        pub client_cuts: Vec<Link>,
         /// The present state in a sentence.
-        pub(crate) summary: Phrase,
+        pub summary: Phrase,
         /// True if the run has actions, choices, output or a loop, whose controls need a row below the stage.
-        pub(crate) is_design: bool,
+        pub is_design: bool,
         /// True if the source has declarations, by which it can be checked without options.
-        pub(crate) is_declared: bool,
+        pub is_declared: bool,
         /// For each command of a source: `action`, `plain` if it takes no argument, or else `about`.
         pub(crate) commands: Vec<&'static str>,
     }
 
     /// A text with its shorter alternatives.
-    pub(crate) struct Label {
+    pub struct Label {
         /// The longest text comes first. Empty for no label.
         #[serde(serialize_with = "text::forms")]
         pub texts: Vec<Phrase>,
@@ -127,7 +125,7 @@ picture_types! {
 
     /// The order in which labels get space. A required label without space moves into the caption.
     #[derive(Copy)]
-    pub(crate) enum Priority {
+    pub enum Priority {
         Required,
         #[default]
         Normal,
@@ -135,7 +133,7 @@ picture_types! {
     }
 
     /// The card of a node in one of its roles.
-    pub(crate) struct Tile {
+    pub struct Tile {
         pub id: String,
         pub node: u16,
         /// In a line, tier 0 stands apart. Lanes are ordered by tier.
@@ -171,7 +169,7 @@ picture_types! {
 
     /// The label in the corner of a tile.
     #[serde(tag = "kind")]
-    pub(crate) enum Chip {
+    pub enum Chip {
         #[default]
         None,
         Period { period: u64 },
@@ -182,7 +180,7 @@ picture_types! {
     }
 
     /// How the messages of one kind are drawn.
-    pub(crate) struct KindStyle {
+    pub struct KindStyle {
         /// Chooses the tile of a sender that stands in several tiers.
         pub sender_tier: Option<u16>,
         pub receiver_tier: Option<u16>,
@@ -193,7 +191,7 @@ picture_types! {
     }
 
     /// How one message in flight is drawn.
-    pub(crate) struct MessageStyle {
+    pub struct MessageStyle {
         pub id: u32,
         /// Replaces the default label.
         pub label: Option<Label>,
@@ -206,7 +204,7 @@ picture_types! {
     }
 
     /// An arrow between two endpoints that is no message in flight.
-    pub(crate) struct Trace {
+    pub struct Trace {
         pub from: u16,
         pub to: u16,
         pub kind: TraceKind,
@@ -221,7 +219,7 @@ picture_types! {
     /// A `current` trace is the subject of the figure, a `counted` one is an answer in a tally, and a
     /// `waiting` one leads from a client to the node that holds its request.
     #[derive(Copy)]
-    pub(crate) enum TraceKind {
+    pub enum TraceKind {
         #[default]
         Delivered,
         Current,
@@ -232,7 +230,7 @@ picture_types! {
     }
 
     /// What a figure adds to a client.
-    pub(crate) struct Client {
+    pub struct Client {
         /// Alternatives for the latest operation; empty for the default text.
         pub request: Vec<String>,
         /// That the client is blocked, or the fault of its last answer.
@@ -244,9 +242,9 @@ picture_types! {
     }
 
     /// A part of a note that points at a node.
-    pub(crate) struct Callout {
+    pub struct Callout {
         pub id: String,
-        #[cfg_attr(test, ts(type = r#""en" | "zh""#))]
+        #[cfg_attr(feature = "typescript", ts(type = r#""en" | "zh""#))]
         pub language: &'static str,
         pub node: u16,
         /// The index of a tile that is drawn; the node itself in a picture without tiles.
@@ -261,7 +259,7 @@ picture_types! {
 
 /// The label of all messages of one kind that are in flight on one link.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct LinkLabel {
+pub struct LinkLabel {
     pub from: NodeId,
     pub to: NodeId,
     pub kind: u8,
@@ -281,7 +279,7 @@ impl Picture {
     }
 
     /// A client, for changing it.
-    pub(crate) fn client(&mut self, client: impl Into<usize>) -> &mut Client {
+    pub fn client(&mut self, client: impl Into<usize>) -> &mut Client {
         grown_to(&mut self.clients, client.into())
     }
 
@@ -291,12 +289,12 @@ impl Picture {
         }
     }
 
-    pub(crate) fn marks(&self) -> impl Iterator<Item = &Mark> {
+    pub fn marks(&self) -> impl Iterator<Item = &Mark> {
         self.parts.iter().filter_map(|part| if let Part::Mark(it) = part { Some(it) } else { None })
     }
 
     /// The index of the tile that stands for a node: its first one in use.
-    pub(crate) fn anchor(&self, node: u16) -> u16 {
+    pub fn anchor(&self, node: u16) -> u16 {
         let index = self.tiles.iter().position(|tile| tile.node == node && !tile.is_unused);
         index.map_or(node, |index| index as u16)
     }

@@ -17,8 +17,8 @@ pub struct NodePicture {
     pub(crate) status: Phrase,
     /// A summary that needs no tile, such as `voted yes on T1`, for large clusters and for Why. Empty for a
     /// crashed node.
-    pub(crate) activity: Phrase,
-    pub(crate) tally: Tally,
+    pub activity: Phrase,
+    pub tally: Tally,
     /// The end of the log.
     pub(crate) entries: Vec<Entry>,
     pub(crate) log_length: u64,
@@ -82,7 +82,7 @@ impl NodePicture {
     }
 
     /// The last entries of the log. For a node without a log, its newest stored values stand in for them.
-    pub(crate) fn last_entries(&self) -> Vec<Entry> {
+    pub fn last_entries(&self) -> Vec<Entry> {
         if self.log_length > 0 {
             return self.entries[self.entries.len().saturating_sub(DEFAULT_ENTRIES_MAX)..].to_vec();
         }
@@ -96,7 +96,7 @@ impl NodePicture {
     }
 
     /// The parts of the node's tile, if its protocol's figure has no tile for it.
-    pub(crate) fn default_parts(&self) -> Vec<Part> {
+    pub fn default_parts(&self) -> Vec<Part> {
         let mut parts = vec![Log::new("", self.last_entries()).into()];
         let Tally { needed, count, .. } = self.tally;
         if needed > 0 {

@@ -7,7 +7,7 @@ use crate::model::text;
 
 picture_types! {
     /// One timer of each node, side by side.
-    pub(crate) struct Race {
+    pub struct Race {
         pub id: String,
         pub name: Phrase,
         pub note: Phrase,
@@ -18,7 +18,7 @@ picture_types! {
     }
 
     /// A timer that does not run has both times at zero.
-    pub(crate) struct Timer {
+    pub struct Timer {
         pub armed_ms: u64,
         pub due_ms: u64,
         pub text: Phrase,
@@ -27,14 +27,14 @@ picture_types! {
     }
 
     /// An event on the timer of a node.
-    pub(crate) struct TimerMark {
+    pub struct TimerMark {
         pub node: u16,
         pub ms: u64,
         pub text: Phrase,
     }
 
     /// The spread of a value from node to node.
-    pub(crate) struct Tree {
+    pub struct Tree {
         pub id: String,
         pub root_label: Phrase,
         /// The heading of each level.
@@ -43,7 +43,7 @@ picture_types! {
     }
 
     /// The node `from` has informed the node `to`. A root has informed itself.
-    pub(crate) struct Edge {
+    pub struct Edge {
         pub from: u16,
         pub to: u16,
         /// Counted from 1. The level is also the colour.
@@ -51,7 +51,7 @@ picture_types! {
     }
 
     /// A hash ring. Ticks and keys have the colour of their owner.
-    pub(crate) struct Ring {
+    pub struct Ring {
         pub id: String,
         /// Counts the keys that move; empty if no tick has changed its owner.
         pub title: Phrase,
@@ -61,26 +61,26 @@ picture_types! {
         pub keys: Vec<Key>,
     }
 
-    pub(crate) struct Tick {
+    pub struct Tick {
         pub text: String,
         pub colour: u64,
         /// Set if the last change of members gave the tick another owner.
         pub former: Option<FormerOwner>,
     }
 
-    pub(crate) struct FormerOwner {
+    pub struct FormerOwner {
         pub text: Phrase,
         pub colour: u64,
     }
 
-    pub(crate) struct RingMember {
+    pub struct RingMember {
         pub node: u16,
         pub tick: u64,
         pub colour: u64,
     }
 
     /// A key lies just before its tick.
-    pub(crate) struct Key {
+    pub struct Key {
         pub text: Phrase,
         pub tick: u64,
         pub colour: u64,
@@ -88,13 +88,13 @@ picture_types! {
     }
 
     /// The ring that the nodes themselves form.
-    pub(crate) struct NodeRing {
+    pub struct NodeRing {
         pub id: String,
         pub journeys: Vec<Journey>,
     }
 
     /// The path of a node's token, `hops` nodes clockwise.
-    pub(crate) struct Journey {
+    pub struct Journey {
         pub from: u16,
         pub hops: u64,
         /// The hops between which the token has skipped nodes.
@@ -106,7 +106,7 @@ picture_types! {
     }
 
     /// A row for each node with its beliefs about all nodes, above the truth.
-    pub(crate) struct Matrix {
+    pub struct Matrix {
         pub id: String,
         /// The protocol's word for the number in a belief.
         #[serde(skip)]
@@ -116,13 +116,13 @@ picture_types! {
         pub truth: MatrixRow,
     }
 
-    pub(crate) struct MatrixRow {
+    pub struct MatrixRow {
         pub heading: MatrixCell,
         pub cells: Vec<MatrixCell>,
     }
 
     /// Both `texts` and `notes` are alternatives, the longest first.
-    pub(crate) struct MatrixCell {
+    pub struct MatrixCell {
         #[serde(serialize_with = "text::forms")]
         pub texts: Vec<Phrase>,
         pub notes: Vec<Phrase>,

@@ -10,9 +10,9 @@ macro_rules! parts {
     ($($kind:ident),*) => {
         /// A part of a tile or of a picture. Its `id` is unique in the picture, and stable from step to step.
         #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
-        #[cfg_attr(test, derive(ts_rs::TS))]
+        #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
         #[serde(tag = "kind", rename_all = "camelCase")]
-        pub(crate) enum Part {
+        pub enum Part {
             $($kind($kind)),*
         }
 
@@ -39,7 +39,7 @@ parts!(
 );
 
 picture_types! {
-    pub(crate) struct Table {
+    pub struct Table {
         pub id: String,
         /// The number of rows for which space is kept.
         pub capacity: u64,
@@ -50,14 +50,14 @@ picture_types! {
     /// The notes of a table are `remarks` on its texts, or the `values` of the names in its texts. With
     /// `columns` the rows stand side by side, each text above its note.
     #[derive(Copy)]
-    pub(crate) enum TableStyle {
+    pub enum TableStyle {
         #[default]
         Remarks,
         Values,
         Columns,
     }
 
-    pub(crate) struct Row {
+    pub struct Row {
         pub id: String,
         /// Such as `v1`, or empty. The version stands before the text.
         pub version: String,
@@ -73,20 +73,20 @@ picture_types! {
         pub outcome: Option<Outcome>,
     }
 
-    pub(crate) struct ShortRow {
+    pub struct ShortRow {
         pub text: Phrase,
         pub note: Phrase,
     }
 
     #[derive(Copy)]
-    pub(crate) enum Outcome {
+    pub enum Outcome {
         #[default]
         Success,
         Failure,
     }
 
     /// Entries by index, counted from 1.
-    pub(crate) struct Log {
+    pub struct Log {
         pub id: String,
         /// The protocol's word for an index; empty for no headings.
         pub name: Phrase,
@@ -100,7 +100,7 @@ picture_types! {
     }
 
     /// The entry at one index, or a fold of the indexes from `first` to `last`.
-    pub(crate) struct Entry {
+    pub struct Entry {
         pub id: String,
         pub first: u64,
         pub last: u64,
@@ -121,7 +121,7 @@ picture_types! {
     }
 
     /// The answers that a node has counted.
-    pub(crate) struct Tally {
+    pub struct Tally {
         pub id: String,
         /// Empty for a tally that is only counted in the header of its card.
         #[serde(serialize_with = "text::name")]
@@ -144,12 +144,12 @@ picture_types! {
         pub colour: u64,
     }
 
-    pub(crate) struct Track {
+    pub struct Track {
         pub id: String,
         pub steps: Vec<Step>,
     }
 
-    pub(crate) struct Step {
+    pub struct Step {
         pub number: Option<u16>,
         #[serde(serialize_with = "text::name")]
         pub text: Phrase,
@@ -159,7 +159,7 @@ picture_types! {
 
     /// A `failed` step has ended in an abort or a no. A `lost` one was forgotten in a crash.
     #[derive(Copy)]
-    pub(crate) enum StepState {
+    pub enum StepState {
         Done,
         Failed,
         Current,
@@ -170,7 +170,7 @@ picture_types! {
     }
 
     /// A set of nodes, such as a quorum.
-    pub(crate) struct Group {
+    pub struct Group {
         pub id: String,
         /// Between rows the name may be empty, for a band without a label.
         pub name: Phrase,
@@ -191,13 +191,13 @@ picture_types! {
         pub overlap: Option<Overlap>,
     }
 
-    pub(crate) struct Overlap {
+    pub struct Overlap {
         pub title: Phrase,
         pub text: String,
     }
 
     /// The headings of log columns that are each decided by themselves, from index 1.
-    pub(crate) struct Headings {
+    pub struct Headings {
         pub id: String,
         pub name: Phrase,
         pub columns: Vec<Label>,
@@ -206,20 +206,20 @@ picture_types! {
     }
 
     /// Arrows between the indexes of one node's log.
-    pub(crate) struct Arcs {
+    pub struct Arcs {
         pub id: String,
         pub name: Phrase,
         pub node: u16,
         pub links: Vec<Link>,
     }
 
-    pub(crate) struct Link {
+    pub struct Link {
         pub from: u64,
         pub to: u64,
     }
 
     /// A line across all rows, after an index.
-    pub(crate) struct Mark {
+    pub struct Mark {
         pub id: String,
         pub name: Phrase,
         pub index: u64,
@@ -231,7 +231,7 @@ picture_types! {
     }
 
     #[derive(Copy)]
-    pub(crate) enum MarkState {
+    pub enum MarkState {
         #[default]
         Settled,
         Open,
@@ -239,13 +239,13 @@ picture_types! {
     }
 
     /// The nodes of a line, in order.
-    pub(crate) struct Order {
+    pub struct Order {
         pub id: String,
         pub members: Vec<Member>,
     }
 
     /// A node in a line. The ends of the line have texts.
-    pub(crate) struct Member {
+    pub struct Member {
         pub node: u16,
         pub text: Phrase,
         pub note: Phrase,

@@ -9,7 +9,7 @@ const LONG_NAME: usize = 7;
 
 /// The parts of a text such as `ballot 1 · promised 2`.
 #[inline(never)]
-pub(crate) fn pieces(text: &str) -> Vec<&str> {
+pub fn pieces(text: &str) -> Vec<&str> {
     text.split('·').map(str::trim_ascii).filter(|piece| !piece.is_empty()).collect()
 }
 
@@ -19,7 +19,7 @@ fn is_number(text: &str) -> bool {
 
 /// Finds the value of an entry that is given as plain text: the last piece, and within that piece the text
 /// behind an operation's sign.
-pub(crate) fn parse_entry(entry: &mut Entry) {
+pub fn parse_entry(entry: &mut Entry) {
     let Some(last) = pieces(entry.text.as_str()).pop() else { return };
     entry.number = entry.text.as_str().parse().ok();
     entry.is_no_op = last == "no-op";
@@ -36,7 +36,7 @@ pub(crate) fn parse_entry(entry: &mut Entry) {
 }
 
 /// Separates the version from a row that is given as plain text, such as `v1 · x = tea`.
-pub(crate) fn parse_row(row: &mut Row) {
+pub fn parse_row(row: &mut Row) {
     if let Some((version, text)) = row.text.as_str().split_once([':', '·'])
         && text.starts_with(' ')
         && version.trim_ascii().strip_prefix('v').is_some_and(is_number)
@@ -47,7 +47,7 @@ pub(crate) fn parse_row(row: &mut Row) {
 }
 
 /// Adds the shorter alternatives of a row. A name never loses its value.
-pub(crate) fn shorten_row(row: &mut Row) {
+pub fn shorten_row(row: &mut Row) {
     let (text, note) = (row.text.as_str(), row.note.as_str());
     if note.is_empty() {
         return;
@@ -83,7 +83,7 @@ pub(crate) fn shorten_row(row: &mut Row) {
 }
 
 /// A message's label without its details, or without a kind in capitals that stands before them.
-pub(crate) fn of_label(label: &Phrase) -> Option<Phrase> {
+pub fn of_label(label: &Phrase) -> Option<Phrase> {
     if let Some((head, details)) = label.as_str().rsplit_once(':')
         && details.starts_with(' ')
         && head.ends_with(|last: char| last.is_ascii_digit())

@@ -30,7 +30,7 @@ pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request, is_
         }
         // No register can do more: it would solve consensus. The world lets nobody ask.
         _ => {
-            debug_assert!(false, "only what the sheet offers is asked");
+            debug_assert!(false, "only what the descriptor offers is asked");
         }
     }
 }

@@ -69,7 +69,7 @@ use crate::protocol::symmetry::Symmetry;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{
-    Cluster, Context, Protocol, Request, SESSION_BEFORE_THE_RUN, Sheet, TimerKind,
+    Cluster, Context, Descriptor, Protocol, Request, SESSION_BEFORE_THE_RUN, TimerKind,
 };
 use stdx::Phrase;
 
@@ -80,7 +80,7 @@ pub const RETRANSMIT: TimerId = TimerId(0);
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Abd;
 
-static SHEET: Sheet = Sheet {
+static DESCRIPTOR: Descriptor = Descriptor {
     id: "abd",
     title: "ABD register",
     source: "Attiya, Bar-Noy & Dolev 1995; many writers: Lynch & Shvartsman 1997",
@@ -118,7 +118,7 @@ impl Protocol for Abd {
     type Message = Message;
     type Ghost = Ghost;
 
-    const SHEET: &'static Sheet = &SHEET;
+    const DESCRIPTOR: &'static Descriptor = &DESCRIPTOR;
 
     fn boot(&self, _: &mut Context<'_, Self>, disk: Disk) -> Node {
         Node::starting(disk)

@@ -4,7 +4,7 @@
 use super::Abd;
 use crate::model::ids::RuleSet;
 use crate::model::view::{self, Formula};
-use crate::protocol::sheet_macros::{rules, settings};
+use crate::protocol::descriptor_macros::{rules, settings};
 use crate::protocol::{Context, SettingRange};
 use stdx::{Phrase, phrase};
 

@@ -33,14 +33,14 @@ use std::fmt;
 
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::initial_data::{Owner, Remembered};
-use crate::model::operation::{AMOUNT_MAX, GET, Operation, OperationKind, PUT, TRANSFER, Text};
+use crate::model::operation::{AMOUNT_MAX, BANK_OPERATIONS, Operation, OperationKind, Text};
 use crate::protocol::Request;
 
 /// The node that gives transactions their numbers.
 pub const COORDINATOR: NodeId = NodeId(0);
 
 /// The operations of the bank.
-pub const OPERATIONS: &[OperationKind] = &[GET, PUT, TRANSFER];
+pub const OPERATIONS: &[OperationKind] = BANK_OPERATIONS;
 
 /// The most nodes of a bank.
 pub const NODES_RANGE: (u16, u16) = (2, 9);

@@ -64,7 +64,7 @@ use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::symmetry::Symmetry;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
-use crate::protocol::{Cluster, CommandKind, Context, Protocol, Request, Sheet, TimerKind};
+use crate::protocol::{Cluster, CommandKind, Context, Descriptor, Protocol, Request, TimerKind};
 use consistency::Model;
 use stdx::{Phrase, phrase};
 
@@ -77,7 +77,7 @@ pub const RUMOR: TimerId = TimerId(1);
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Gossip;
 
-static SHEET: Sheet = Sheet {
+static DESCRIPTOR: Descriptor = Descriptor {
     id: "gossip",
     title: "Gossip",
     source: "Demers et al. 1987; hash trees: DeCandia et al. (Dynamo) 2007, §4.7",
@@ -123,7 +123,7 @@ impl Protocol for Gossip {
     type Message = Message;
     type Ghost = Ghost;
 
-    const SHEET: &'static Sheet = &SHEET;
+    const DESCRIPTOR: &'static Descriptor = &DESCRIPTOR;
 
     fn promises(&self, _: u16, _: &[u32]) -> Model {
         Model::Eventual

@@ -28,7 +28,7 @@ pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
             }
             Outcome::Done
         }
-        // The world lets nobody ask for what the sheet does not offer.
+        // The world lets nobody ask for what the descriptor does not offer.
         _ => Outcome::Refused,
     };
     // Nodes share no order in which the answer would have a place.

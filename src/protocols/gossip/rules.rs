@@ -2,7 +2,7 @@
 //! quantities that may be adjusted.
 
 use crate::protocol::SettingRange;
-use crate::protocol::sheet_macros::{rules, settings};
+use crate::protocol::descriptor_macros::{rules, settings};
 
 rules! {
     0 NEWER_VERSION_WINS "newer-version-wins" "Demers §1.3"

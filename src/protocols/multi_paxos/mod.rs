@@ -64,7 +64,7 @@ use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{
-    Cluster, Context, Protocol, Request, SESSION_BEFORE_THE_RUN, Sheet, TimerKind,
+    Cluster, Context, Descriptor, Protocol, Request, SESSION_BEFORE_THE_RUN, TimerKind,
 };
 use crate::protocols::store::STORE_OPERATIONS;
 use stdx::Phrase;
@@ -80,7 +80,7 @@ type Ctx<'a> = Context<'a, MultiPaxos>;
 #[derive(Clone, Copy, Debug, Default)]
 pub struct MultiPaxos;
 
-static SHEET: Sheet = Sheet {
+static DESCRIPTOR: Descriptor = Descriptor {
     id: "multi_paxos",
     title: "Multi-Paxos",
     source: "Lamport, Paxos Made Simple, 2001; van Renesse & Altinbuken, Paxos Made Moderately Complex, 2015",
@@ -114,7 +114,7 @@ impl Protocol for MultiPaxos {
     type Message = Message;
     type Ghost = Ghost;
 
-    const SHEET: &'static Sheet = &SHEET;
+    const DESCRIPTOR: &'static Descriptor = &DESCRIPTOR;
 
     fn boot(&self, context: &mut Context<'_, Self>, disk: Disk) -> Node {
         let quorums = Quorums::of(

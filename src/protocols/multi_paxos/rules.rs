@@ -4,7 +4,7 @@
 use super::Quorums;
 use crate::model::view::{self, Formula, intersecting_quorum};
 use crate::protocol::SettingRange;
-use crate::protocol::sheet_macros::{rules, settings};
+use crate::protocol::descriptor_macros::{rules, settings};
 use stdx::{Phrase, phrase};
 
 rules! {

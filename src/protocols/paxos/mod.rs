@@ -67,7 +67,7 @@ use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::symmetry::{Renaming, Symmetry};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
-use crate::protocol::{Cluster, CommandKind, Context, Protocol, Request, Sheet, TimerKind};
+use crate::protocol::{Cluster, CommandKind, Context, Descriptor, Protocol, Request, TimerKind};
 use stdx::Phrase;
 
 /// The proposer's timer, for resending a request or for starting a higher ballot after a back-off.
@@ -79,7 +79,7 @@ type Ctx<'a> = Context<'a, Paxos>;
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Paxos;
 
-static SHEET: Sheet = Sheet {
+static DESCRIPTOR: Descriptor = Descriptor {
     id: "paxos",
     title: "Paxos",
     source: "Lamport, Paxos Made Simple, 2001; Howard, Malkhi & Spiegelman, Flexible Paxos, 2016",
@@ -124,7 +124,7 @@ impl Protocol for Paxos {
     type Message = Message;
     type Ghost = Ghost;
 
-    const SHEET: &'static Sheet = &SHEET;
+    const DESCRIPTOR: &'static Descriptor = &DESCRIPTOR;
 
     fn boot(&self, context: &mut Context<'_, Self>, disk: Disk) -> Node {
         Node::starting(disk, Sizes::of(context.node_count, context.settings))

@@ -1,7 +1,7 @@
 //! Paxos's rules, each with its source and what goes wrong when it is switched off, and its settings.
 
 use crate::protocol::SettingRange;
-use crate::protocol::sheet_macros::{rules, settings};
+use crate::protocol::descriptor_macros::{rules, settings};
 
 rules! {
     0 PROMISE_ONLY_HIGHER_BALLOTS "promise-only-higher-ballots" "Paxos Made Simple §2.2, phase 1 (b)"

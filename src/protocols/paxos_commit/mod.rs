@@ -58,7 +58,7 @@ use crate::model::view::{Formula, MessageLabel, Meter, NodeView, Quorum, WholeLo
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
-use crate::protocol::{Answer, Cluster, Context, Protocol, Request, Sheet, TimerKind};
+use crate::protocol::{Answer, Cluster, Context, Descriptor, Protocol, Request, TimerKind};
 use consistency::Model;
 use stdx::{Phrase, phrase};
 
@@ -71,7 +71,7 @@ type Ctx<'a> = Context<'a, PaxosCommit>;
 #[derive(Clone, Copy, Debug, Default)]
 pub struct PaxosCommit;
 
-static SHEET: Sheet = Sheet {
+static DESCRIPTOR: Descriptor = Descriptor {
     id: "paxos_commit",
     title: "Paxos Commit",
     source: "Gray & Lamport, Consensus on Transaction Commit, 2006",
@@ -128,7 +128,7 @@ impl Protocol for PaxosCommit {
     type Message = Message;
     type Ghost = Ghost;
 
-    const SHEET: &'static Sheet = &SHEET;
+    const DESCRIPTOR: &'static Descriptor = &DESCRIPTOR;
 
     fn promises(&self, _: u16, _: &[u32]) -> Model {
         Model::StrictSerializable

@@ -2,7 +2,7 @@
 //! quantities that may be adjusted. "GL" is the paper.
 
 use crate::protocol::SettingRange;
-use crate::protocol::sheet_macros::{rules, settings};
+use crate::protocol::descriptor_macros::{rules, settings};
 
 rules! {
     0 COMMIT_NEEDS_EVERY_PREPARED "commit-needs-every-prepared" "GL §4.2"

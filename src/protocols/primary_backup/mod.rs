@@ -84,7 +84,7 @@ use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{
-    Cluster, CommandKind, Context, Protocol, Request, SESSION_BEFORE_THE_RUN, Sheet, TimerKind,
+    Cluster, CommandKind, Context, Descriptor, Protocol, Request, SESSION_BEFORE_THE_RUN, TimerKind,
 };
 use consistency::Model;
 use stdx::Phrase;
@@ -100,7 +100,7 @@ pub const RESEND: TimerId = TimerId(2);
 /// The timer after which a primary answers without its backups, if the `fall-back` setting gives a limit.
 pub const FALL_BACK: TimerId = TimerId(3);
 
-/// The index in `SHEET.commands` of `suspect`, which makes the view service treat a server as dead.
+/// The index in `DESCRIPTOR.commands` of `suspect`, which makes the view service treat a server as dead.
 const SUSPECT: u8 = 0;
 
 /// The node that runs the view service, n1.
@@ -113,7 +113,7 @@ const FIRST_PING_MS: u32 = 10;
 #[derive(Clone, Copy, Debug, Default)]
 pub struct PrimaryBackup;
 
-static SHEET: Sheet = Sheet {
+static DESCRIPTOR: Descriptor = Descriptor {
     id: "primary_backup",
     title: "Primary-backup",
     source: "Alsberg & Day 1976; Budhiraja, Marzullo, Schneider & Toueg 1993; Guerraoui & Schiper 1997",
@@ -160,7 +160,7 @@ impl Protocol for PrimaryBackup {
     type Message = Message;
     type Ghost = Ghost;
 
-    const SHEET: &'static Sheet = &SHEET;
+    const DESCRIPTOR: &'static Descriptor = &DESCRIPTOR;
 
     fn promises(&self, _: u16, settings: &[u32]) -> Model {
         // Unless these settings all have their default, a backup or a deposed primary may return stale

@@ -2,7 +2,7 @@
 //! it is switched off, and the settings.
 
 use super::PrimaryBackup;
-use crate::protocol::sheet_macros::{rules, settings};
+use crate::protocol::descriptor_macros::{rules, settings};
 use crate::protocol::{Context, SettingRange};
 
 rules! {

@@ -72,7 +72,7 @@ use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::symmetry::Symmetry;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
-use crate::protocol::{Cluster, Context, Protocol, Request, Sheet, TimerKind};
+use crate::protocol::{Cluster, Context, Descriptor, Protocol, Request, TimerKind};
 use consistency::Model;
 use ring::Sizes;
 use stdx::{Phrase, phrase};
@@ -88,7 +88,7 @@ pub const REAP: TimerId = TimerId(2);
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Quorum;
 
-static SHEET: Sheet = Sheet {
+static DESCRIPTOR: Descriptor = Descriptor {
     id: "quorum",
     title: "Quorums (Dynamo)",
     source: "DeCandia et al. 2007; quorums: Gifford 1979",
@@ -134,7 +134,7 @@ impl Protocol for Quorum {
     type Message = Message;
     type Ghost = Ghost;
 
-    const SHEET: &'static Sheet = &SHEET;
+    const DESCRIPTOR: &'static Descriptor = &DESCRIPTOR;
 
     fn promises(&self, _: u16, _: &[u32]) -> Model {
         Model::Eventual

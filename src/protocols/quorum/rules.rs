@@ -2,7 +2,7 @@
 //! quantities that may be adjusted.
 
 use crate::protocol::SettingRange;
-use crate::protocol::sheet_macros::{rules, settings};
+use crate::protocol::descriptor_macros::{rules, settings};
 
 rules! {
     0 WAIT_FOR_W "wait-for-w" "Gifford 1979; Dynamo §4.5"

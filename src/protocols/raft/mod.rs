@@ -76,7 +76,7 @@ use crate::model::view::{Formula, MessageLabel, NodeView, WholeLog};
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::symmetry::Symmetry;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
-use crate::protocol::{Cluster, Context, Protocol, Request, Sheet, TimerKind};
+use crate::protocol::{Cluster, Context, Descriptor, Protocol, Request, TimerKind};
 use crate::protocols::store::STORE_OPERATIONS;
 use stdx::added::Added;
 use stdx::{Phrase, phrase};
@@ -90,7 +90,7 @@ pub const HEARTBEAT: TimerId = TimerId(1);
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Raft;
 
-static SHEET: Sheet = Sheet {
+static DESCRIPTOR: Descriptor = Descriptor {
     id: "raft",
     title: "Raft",
     source: "Ongaro & Ousterhout 2014 (extended version); Ongaro, dissertation, 2014",
@@ -120,7 +120,7 @@ impl Protocol for Raft {
     type Message = Message;
     type Ghost = Ghost;
 
-    const SHEET: &'static Sheet = &SHEET;
+    const DESCRIPTOR: &'static Descriptor = &DESCRIPTOR;
 
     fn boot(&self, context: &mut Context<'_, Self>, disk: Disk) -> Node {
         election::arm_election(context);

@@ -1,7 +1,7 @@
 //! Raft's rules, each with its source and what goes wrong when it is switched off, and its settings.
 
 use crate::protocol::SettingRange;
-use crate::protocol::sheet_macros::{rules, settings};
+use crate::protocol::descriptor_macros::{rules, settings};
 
 rules! {
     0 VOTE_ONCE_PER_TERM "vote-once-per-term" "Raft §5.2"

@@ -71,7 +71,7 @@ use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
-use crate::protocol::{Cluster, Context, Protocol, Request, Sheet, TimerKind};
+use crate::protocol::{Cluster, Context, Descriptor, Protocol, Request, TimerKind};
 use stdx::{Phrase, phrase};
 
 /// An access is not answered.
@@ -90,7 +90,7 @@ const NODES_MIN: u16 = 3;
 #[derive(Clone, Copy, Debug, Default)]
 pub struct SharedMemory;
 
-static SHEET: Sheet = Sheet {
+static DESCRIPTOR: Descriptor = Descriptor {
     id: "shared_memory",
     title: "Shared memory: locks and sequence locks",
     source: "Dijkstra 1965; Lamport 1977 and 1986; Linux seqlock; Boehm 2012",
@@ -123,7 +123,7 @@ impl Protocol for SharedMemory {
     type Message = Message;
     type Ghost = Ghost;
 
-    const SHEET: &'static Sheet = &SHEET;
+    const DESCRIPTOR: &'static Descriptor = &DESCRIPTOR;
 
     fn boot(&self, context: &mut Context<'_, Self>, disk: Disk) -> Node {
         let mut node = Node::starting(context.me, disk);

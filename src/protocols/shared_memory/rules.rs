@@ -2,7 +2,7 @@
 //! and the quantities that may be adjusted.
 
 use crate::protocol::SettingRange;
-use crate::protocol::sheet_macros::{rules, settings};
+use crate::protocol::descriptor_macros::{rules, settings};
 
 rules! {
     0 TAKE_THE_LOCK "take-the-lock" "Dijkstra 1965"

@@ -6,7 +6,7 @@ use sql::{Database, Edition, Isolation, Latitude, Refusal, Run, Script};
 use stdx::phrase;
 
 use super::Disk;
-use super::sheet::{LEVELS, SHEET};
+use super::descriptor::{DESCRIPTOR, LEVELS};
 use crate::protocol::definition::{Declarations, ScriptedRun};
 use crate::protocol::{Definition, Fault, Name, Source};
 
@@ -23,7 +23,6 @@ pub struct Readings {
     /// For the run itself.
     pub own: Starts,
     /// For every other run of the text, and for the search.
-    #[cfg(any(test, target_arch = "wasm32"))]
     pub latest: Starts,
 }
 
@@ -73,12 +72,8 @@ pub(super) fn define(source: Source<'_>) -> Result<Definition, Fault> {
         version,
         declarations: Arc::new(Declarations { scripted, ..Declarations::default() }),
         ..Definition::new(
-            &SHEET,
-            Arc::new(Disk(Some(Arc::new(Readings {
-                own: starts,
-                #[cfg(any(test, target_arch = "wasm32"))]
-                latest,
-            })))),
+            &DESCRIPTOR,
+            Arc::new(Disk(Some(Arc::new(Readings { own: starts, latest })))),
         )
     })
 }

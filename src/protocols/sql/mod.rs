@@ -2,7 +2,7 @@
 //! them. The action `step-T1` lets the first connection send its next statement.
 
 mod definition;
-mod sheet;
+mod descriptor;
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -12,16 +12,15 @@ use sql::{Latitude, Run, Serial, Server, row_text};
 use stdx::{Phrase, phrase};
 
 pub use self::definition::Readings;
-#[cfg(any(test, target_arch = "wasm32"))]
-pub use self::sheet::LEVEL_NAMES;
-pub use self::sheet::{ID, LEVELS};
+pub use self::descriptor::LEVEL_NAMES;
+pub use self::descriptor::{ID, LEVELS};
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::picture::{Arrangement, Picture, Tile};
 use crate::model::view::{Field, MessageLabel, NodeView, Shape};
 use crate::protocol::observation::Observation;
 use crate::protocol::wording::{Form, NodeStep, Wording};
-use crate::protocol::{Cluster, Context, Definition, Fault, Protocol, Request, Sheet, Source};
+use crate::protocol::{Cluster, Context, Definition, Descriptor, Fault, Protocol, Request, Source};
 
 /// The only node.
 pub const SERVER: NodeId = NodeId(0);
@@ -31,10 +30,10 @@ pub(crate) struct Sql;
 
 /// The script, as a definition brings it.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Disk(pub Option<Arc<Readings>>);
+pub struct Disk(pub Option<Arc<Readings>>);
 
 #[derive(Clone, Debug)]
-pub(crate) struct Node {
+pub struct Node {
     pub disk: Disk,
     pub run: Run,
 }
@@ -73,7 +72,7 @@ impl Protocol for Sql {
     type Message = NoMessage;
     type Ghost = ();
 
-    const SHEET: &'static Sheet = &sheet::SHEET;
+    const DESCRIPTOR: &'static Descriptor = &descriptor::DESCRIPTOR;
 
     fn define(&self, source: Source<'_>) -> Option<Result<Definition, Fault>> {
         Some(definition::define(source))

@@ -63,7 +63,7 @@ use crate::model::view::{Formula, MessageLabel, Meter, NodeView, Quorum, WholeLo
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
-use crate::protocol::{Answer, Cluster, Context, Protocol, Request, Sheet, TimerKind};
+use crate::protocol::{Answer, Cluster, Context, Descriptor, Protocol, Request, TimerKind};
 use consistency::Model;
 use stdx::Phrase;
 
@@ -78,7 +78,7 @@ type Ctx<'a> = Context<'a, ThreePhaseCommit>;
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ThreePhaseCommit;
 
-static SHEET: Sheet = Sheet {
+static DESCRIPTOR: Descriptor = Descriptor {
     id: "three_phase_commit",
     title: "Three-phase commit",
     source: "Skeen, Nonblocking Commit Protocols, 1981; with quorums: Skeen 1982",
@@ -113,7 +113,7 @@ impl Protocol for ThreePhaseCommit {
     type Message = Message;
     type Ghost = Ghost;
 
-    const SHEET: &'static Sheet = &SHEET;
+    const DESCRIPTOR: &'static Descriptor = &DESCRIPTOR;
 
     fn promises(&self, _: u16, _: &[u32]) -> Model {
         Model::StrictSerializable

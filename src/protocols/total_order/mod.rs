@@ -75,7 +75,7 @@ use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{
-    Cluster, Context, Protocol, Request, SESSION_BEFORE_THE_RUN, Sheet, TimerKind,
+    Cluster, Context, Descriptor, Protocol, Request, SESSION_BEFORE_THE_RUN, TimerKind,
 };
 use stdx::Phrase;
 use stdx::added::Added;
@@ -93,7 +93,7 @@ type Ctx<'a> = Context<'a, TotalOrder>;
 #[derive(Clone, Copy, Debug, Default)]
 pub struct TotalOrder;
 
-static SHEET: Sheet = Sheet {
+static DESCRIPTOR: Descriptor = Descriptor {
     id: "total_order",
     title: "Active replication",
     source: "Schneider 1990; Chandra & Toueg 1996; Défago, Schiper & Urbán 2004",
@@ -131,7 +131,7 @@ impl Protocol for TotalOrder {
     type Message = Message;
     type Ghost = Ghost;
 
-    const SHEET: &'static Sheet = &SHEET;
+    const DESCRIPTOR: &'static Descriptor = &DESCRIPTOR;
 
     fn boot(&self, context: &mut Context<'_, Self>, mut disk: Disk) -> Node {
         disk.starts += 1;

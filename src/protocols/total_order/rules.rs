@@ -2,7 +2,7 @@
 //! and what goes wrong without it, and the quantities that may be adjusted.
 
 use crate::protocol::SettingRange;
-use crate::protocol::sheet_macros::{rules, settings};
+use crate::protocol::descriptor_macros::{rules, settings};
 
 rules! {
     0 DELIVER_IN_ORDER "deliver-in-order" "Défago et al., uniform total order"

@@ -58,7 +58,9 @@ use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
-use crate::protocol::{Answer, Cluster, CommandKind, Context, Protocol, Request, Sheet, TimerKind};
+use crate::protocol::{
+    Answer, Cluster, CommandKind, Context, Descriptor, Protocol, Request, TimerKind,
+};
 use consistency::Model;
 use stdx::Phrase;
 
@@ -78,7 +80,7 @@ type Ctx<'a> = Context<'a, TwoPhaseCommit>;
 #[derive(Clone, Copy, Debug, Default)]
 pub struct TwoPhaseCommit;
 
-static SHEET: Sheet = Sheet {
+static DESCRIPTOR: Descriptor = Descriptor {
     id: "two_phase_commit",
     title: "Two-phase commit",
     source: "Gray 1978; Bernstein, Hadzilacos & Goodman 1987, chapter 7",
@@ -127,7 +129,7 @@ impl Protocol for TwoPhaseCommit {
     type Message = Message;
     type Ghost = Ghost;
 
-    const SHEET: &'static Sheet = &SHEET;
+    const DESCRIPTOR: &'static Descriptor = &DESCRIPTOR;
 
     fn promises(&self, _: u16, _: &[u32]) -> Model {
         Model::StrictSerializable

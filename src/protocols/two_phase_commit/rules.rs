@@ -2,7 +2,7 @@
 //! the quantities that may be adjusted.
 
 use crate::protocol::SettingRange;
-use crate::protocol::sheet_macros::{rules, settings};
+use crate::protocol::descriptor_macros::{rules, settings};
 
 rules! {
     0 COMMIT_NEEDS_EVERY_YES "commit-needs-every-yes" "BHG §7.3, AC3"

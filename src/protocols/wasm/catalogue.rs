@@ -3,15 +3,15 @@
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use guest::wire::{Call, VERSION, encode, try_decode};
-use guest::{Descriptor, Invariant};
+use guest::{Descriptor as Declaration, Invariant};
 use sandbox::State;
 
 use super::state::Disk;
 use super::vocabulary::Vocabulary;
-use super::{ID, digests, raft_mapping, sheet};
+use super::{ID, descriptor, digests, raft_mapping};
 use crate::protocol::definition::Declarations;
 use crate::protocol::node_module::{DigestCheck, NodeModule};
-use crate::protocol::{Definition, Opaque, Sheet, Source};
+use crate::protocol::{Definition, Descriptor, Opaque, Source};
 use crate::{lazy_modules, protocols};
 use stdx::{Phrase, phrase};
 
@@ -27,8 +27,8 @@ static ADDED: Mutex<Vec<Definition>> = Mutex::new(Vec::new());
 
 /// A loaded module.
 pub(crate) struct Module {
-    pub descriptor: Descriptor,
-    pub sheet: &'static Sheet,
+    pub declaration: Declaration,
+    pub descriptor: &'static Descriptor,
     /// The state in which each boot begins.
     pub initial: State,
     /// `None` for the modules that come with the playground, and in native builds, which translate nothing.
@@ -37,17 +37,17 @@ pub(crate) struct Module {
 
 impl std::fmt::Debug for Module {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(&self.descriptor.name)
+        f.write_str(&self.declaration.name)
     }
 }
 
 impl NodeModule for Module {
     fn is_raft(&self) -> bool {
-        self.descriptor.invariants.contains(&Invariant::Raft)
+        self.declaration.invariants.contains(&Invariant::Raft)
     }
 
     fn check_digests(&self, steps: &mut dyn Iterator<Item = &Opaque>) -> DigestCheck {
-        digests::check(self.sheet, steps)
+        digests::check(self.descriptor, steps)
     }
 
     fn add_other(&self, file: &[u8]) -> Result<Definition, Phrase> {
@@ -86,7 +86,7 @@ pub fn find(source: Source<'_>) -> Result<Definition, Phrase> {
     }
     let (name, hash) = split(reference);
     let is_hash = |hash: &str| hash.len() == 64 && hash.bytes().all(|it| it.is_ascii_hexdigit());
-    if !sheet::is_name(name) || !hash.is_none_or(is_hash) {
+    if !descriptor::is_name(name) || !hash.is_none_or(is_hash) {
         return Err(phrase!(
             "expected {0}, or another module as NAME or NAME@SHA256",
             Phrase::choices(&BUILT_IN)
@@ -114,22 +114,22 @@ fn split(reference: &str) -> (&str, Option<&str>) {
 
 fn load(file: &[u8]) -> Result<Definition, Phrase> {
     let (initial, output) = State::load(file, VERSION, &encode(&Call::Describe))?;
-    let descriptor: Descriptor =
+    let declaration: Declaration =
         try_decode(&output).ok_or_else(|| phrase!("the module's first output is no descriptor"))?;
-    let (sheet, promised) =
-        sheet::of(&descriptor).map_err(|why| phrase!("the module's descriptor: {0}", why))?;
-    let mut reference = descriptor.name.clone();
+    let (descriptor, promised) =
+        descriptor::of(&declaration).map_err(|why| phrase!("the module's descriptor: {0}", why))?;
+    let mut reference = declaration.name.clone();
     if file != BUILT_IN_FILE {
         reference.push('@');
         reference.extend(hmac_sha256::Hash::hash(file).map(|byte| format!("{byte:02x}")));
     }
     let is_shipped = reference == BUILT_IN || EXAMPLES.iter().any(|it| reference.starts_with(it));
     let has_user_words = cfg!(target_arch = "wasm32") && !is_shipped;
-    let vocabulary = has_user_words.then(|| Vocabulary::of(&descriptor));
-    let module = Arc::new(Module { descriptor, sheet, initial, vocabulary });
+    let vocabulary = has_user_words.then(|| Vocabulary::of(&declaration));
+    let module = Arc::new(Module { declaration, descriptor, initial, vocabulary });
     let raft = module.is_raft().then(|| raft_mapping::stopped(Default::default()));
     let declarations = Arc::new(Declarations {
-        reads_clock: module.descriptor.reads_clock,
+        reads_clock: module.declaration.reads_clock,
         module: Some(module.clone()),
         ..Declarations::default()
     });
@@ -140,6 +140,6 @@ fn load(file: &[u8]) -> Result<Definition, Phrase> {
         version: VERSION,
         promised,
         declarations,
-        ..Definition::new(sheet, disk)
+        ..Definition::new(descriptor, disk)
     })
 }

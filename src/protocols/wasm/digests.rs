@@ -7,7 +7,7 @@ use super::state::Node;
 use super::step::{Input, advance};
 use crate::model::ids::NodeId;
 use crate::protocol::node_module::DigestCheck;
-use crate::protocol::{Opaque, Sheet, seen};
+use crate::protocol::{Descriptor, Opaque, seen};
 use stdx::meter::{self, Meter};
 use stdx::sorted_map::SortedMap;
 use stdx::stable_hash::hash_of;
@@ -33,7 +33,7 @@ pub(crate) struct SearchedStep {
 /// The steps of a search, by the hash of the state that they leave.
 type Graph<'a> = SortedMap<u64, Vec<&'a SearchedStep>>;
 
-pub fn check(sheet: &Sheet, steps: &mut dyn Iterator<Item = &Opaque>) -> DigestCheck {
+pub fn check(descriptor: &Descriptor, steps: &mut dyn Iterator<Item = &Opaque>) -> DigestCheck {
     let steps: Vec<&SearchedStep> = steps.map(|step| seen(&**step)).collect();
     let has_digest = steps.iter().any(|step| step.after.digest.is_some());
     let mut result = DigestCheck { has_digest, ..DigestCheck::default() };
@@ -58,7 +58,10 @@ pub fn check(sheet: &Sheet, steps: &mut dyn Iterator<Item = &Opaque>) -> DigestC
         for (count, pair) in (1..).zip(&pairs).take_while(|_| meter::left() > 0) {
             result.compared = result.compared.max(count);
             if let Some((step, state)) = walk(&graph, *pair, length) {
-                return DigestCheck { mismatch: Some(mismatch(sheet, step, &state)), ..result };
+                return DigestCheck {
+                    mismatch: Some(mismatch(descriptor, step, &state)),
+                    ..result
+                };
             }
         }
     }
@@ -102,7 +105,7 @@ fn behaviour(node: &mut Node, input: &Input) -> u64 {
     hash_of(&(&*node, encode(&effects)))
 }
 
-fn mismatch(sheet: &Sheet, step: &SearchedStep, state: &Node) -> Phrase {
+fn mismatch(descriptor: &Descriptor, step: &SearchedStep, state: &Node) -> Phrase {
     let mut next = state.clone();
     advance(&mut next, &step.input);
     if let Some(why) = next.trap.filter(|_| step.after.trap.is_none()) {
@@ -115,7 +118,8 @@ fn mismatch(sheet: &Sheet, step: &SearchedStep, state: &Node) -> Phrase {
     let history = |node: &Node| {
         let mut inputs: Vec<&[u8]> = node.memory.recent_inputs().take(INPUTS_SHOWN).collect();
         inputs.reverse();
-        let events = inputs.iter().map(|call| event(sheet, call)).collect::<Vec<_>>().join(", ");
+        let events =
+            inputs.iter().map(|call| event(descriptor, call)).collect::<Vec<_>>().join(", ");
         if events.starts_with("boot") { events } else { format!("… {events}") }
     };
     phrase!(
@@ -124,21 +128,21 @@ fn mismatch(sheet: &Sheet, step: &SearchedStep, state: &Node) -> Phrase {
         state.id,
         history(&step.before),
         history(state),
-        event(sheet, &step.input.call)
+        event(descriptor, &step.input.call)
     )
 }
 
 /// In the notation of scenarios.
-fn event(sheet: &Sheet, call: &[u8]) -> String {
+fn event(descriptor: &Descriptor, call: &[u8]) -> String {
     let Some(Call::Step { event, .. }) = try_decode(call) else { return String::new() };
     match event {
         Event::Message { from, kind, .. } => {
-            format!("{}: {}", NodeId(from), sheet.messages[usize::from(kind)].name)
+            format!("{}: {}", NodeId(from), descriptor.messages[usize::from(kind)].name)
         }
-        Event::Timer(timer) => format!("timeout {}", sheet.timers[usize::from(timer)].name),
+        Event::Timer(timer) => format!("timeout {}", descriptor.timers[usize::from(timer)].name),
         Event::Request(request) => request.operation,
         Event::Command(command, argument) => {
-            format!("{} {}", sheet.commands[usize::from(command)].name, NodeId(argument))
+            format!("{} {}", descriptor.commands[usize::from(command)].name, NodeId(argument))
         }
         _ => "boot".to_owned(),
     }

@@ -57,7 +57,7 @@ pub fn witnessed(node: &Node) -> u16 {
 }
 
 fn index(node: &Node, invariant: &Invariant) -> u8 {
-    node.disk.module().sheet.invariant(invariant.id).expect("other facts are refused")
+    node.disk.module().descriptor.invariant(invariant.id).expect("other facts are refused")
 }
 
 pub fn check(

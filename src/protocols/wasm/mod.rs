@@ -4,10 +4,10 @@
 //! One machine runs all modules. As with user-defined protocols, disks and messages carry theirs with them.
 
 mod catalogue;
+mod descriptor;
 mod digests;
 mod invariants;
 mod raft_mapping;
-mod sheet;
 mod state;
 mod step;
 mod validation;
@@ -26,14 +26,14 @@ use crate::model::view::{MessageLabel, NodeView, WholeLog};
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
-use crate::protocol::{Cluster, Context, Definition, Fault, Protocol, Request, Sheet, Source};
+use crate::protocol::{Cluster, Context, Definition, Descriptor, Fault, Protocol, Request, Source};
 use crate::protocols::raft::Raft;
 use consistency::Model;
 use stdx::Phrase;
 
 pub use catalogue::{BUILT_IN, add_module};
+pub use descriptor::ID;
 pub use sandbox::FILE_BYTES_MAX;
-pub use sheet::ID;
 use state::{Disk, Message, Node};
 
 /// The bytes that count as one value in the bounds of a run.
@@ -49,10 +49,10 @@ impl Protocol for Wasm {
     type Message = Message;
     type Ghost = invariants::Ghost;
 
-    const SHEET: &'static Sheet = &sheet::EMPTY;
+    const DESCRIPTOR: &'static Descriptor = &descriptor::EMPTY;
 
-    fn sheet() -> &'static Sheet {
-        catalogue::find(Source::Usual).map_or(Self::SHEET, |usual| usual.sheet())
+    fn descriptor() -> &'static Descriptor {
+        catalogue::find(Source::Usual).map_or(Self::DESCRIPTOR, |usual| usual.descriptor())
     }
 
     fn define(&self, source: Source<'_>) -> Option<Result<Definition, Fault>> {
@@ -150,7 +150,7 @@ impl Protocol for Wasm {
     }
 
     fn tolerance(&self, fault: FaultKind, node: NodeId, cluster: &Cluster<'_, Self>) -> Tolerance {
-        match cluster.disk(node).module().descriptor.reads_clock {
+        match cluster.disk(node).module().declaration.reads_clock {
             true => Tolerance::Undeclared,
             false => Tolerance::asynchronous(fault),
         }

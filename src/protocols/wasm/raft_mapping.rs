@@ -194,7 +194,7 @@ pub fn figure(seen: &Observation<'_, Wasm>) -> Picture {
             }
         }
     }
-    let kinds = (0..=u8::MAX).zip(seen.disk(NodeId(0)).module().sheet.messages);
+    let kinds = (0..=u8::MAX).zip(seen.disk(NodeId(0)).module().descriptor.messages);
     let of_tone = |tone| kinds.clone().filter(move |(_, kind)| kind.tone == tone);
     if std::mem::take(&mut figure.kinds).iter().any(|kind| kind.is_background) {
         of_tone(Tone::Append).for_each(|(index, _)| figure.kind(index).is_background = true);

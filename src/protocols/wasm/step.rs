@@ -32,7 +32,7 @@ pub fn take(context: &mut Context<'_, Wasm>, node: &mut Node, event: Event) {
     if node.trap.is_some() {
         return;
     }
-    let now_ms = node.disk.module().descriptor.reads_clock.then_some(context.now_ms);
+    let now_ms = node.disk.module().declaration.reads_clock.then_some(context.now_ms);
     let input = Input {
         is_boot: matches!(event, Event::Boot { .. }),
         call: encode(&Call::Step { rules: context.rules.0, now_ms, event }),

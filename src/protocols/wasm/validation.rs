@@ -62,28 +62,28 @@ fn index(what: &str, found: impl Into<usize>, count: impl Into<usize>) -> Checke
 
 impl Validator<'_> {
     fn effect(&mut self, effect: &Effect) -> Checked {
-        let sheet = self.node.disk.module().sheet;
+        let descriptor = self.node.disk.module().descriptor;
         match effect {
             Effect::Send(to, message) => {
                 self.messages += 1;
                 index("receiver", *to, self.input.nodes)?;
-                index("kind of message", message.kind, sheet.messages.len())?;
+                index("kind of message", message.kind, descriptor.messages.len())?;
                 at_most("epoch", message.epoch, NUMBER_MAX)
             }
             Effect::Arm(timer, min_ms, max_ms) => {
-                index("timer", *timer, sheet.timers.len())?;
+                index("timer", *timer, descriptor.timers.len())?;
                 if ![1, *min_ms, *max_ms, SPAN_MS_MAX].is_sorted() {
                     return Err(phrase!("a timer needs 1 ≤ min_ms ≤ max_ms ≤ {0}", SPAN_MS_MAX));
                 }
                 Ok(())
             }
-            Effect::Disarm(timer) => index("timer", *timer, sheet.timers.len()),
+            Effect::Disarm(timer) => index("timer", *timer, descriptor.timers.len()),
             Effect::Reply(request, outcome, as_of) => {
                 check_outcome(&self.operation(request)?, outcome)?;
                 at_most("index", *as_of, NUMBER_MAX)
             }
             Effect::Redirect(request, to) => self.operation(request).and(self.node_id(*to)),
-            Effect::Enforces(rule) => index("rule", *rule, sheet.rules.len()),
+            Effect::Enforces(rule) => index("rule", *rule, descriptor.rules.len()),
             Effect::Leads(_) => self.declares(Invariant::ElectionSafety, "ElectionSafety"),
             Effect::Decides(..) => self.declares(Invariant::Agreement, "Agreement"),
             Effect::Executes(_, request) => {
@@ -98,7 +98,7 @@ impl Validator<'_> {
 
     /// A fact that nothing checks would look as if it were checked.
     fn declares(&self, invariant: Invariant, name: &str) -> Checked {
-        match self.node.disk.module().descriptor.invariants.contains(&invariant) {
+        match self.node.disk.module().declaration.invariants.contains(&invariant) {
             true => Ok(()),
             false => Err(phrase!(
                 "it reports a fact for {0}, but its descriptor lacks that invariant",

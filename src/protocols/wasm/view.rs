@@ -179,7 +179,7 @@ fn tables(seen: &Observation<'_, Wasm>) -> Picture {
 
 pub fn label(message: &Message) -> MessageLabel {
     let sent = &message.sent;
-    let kind = &message.module.descriptor.messages[usize::from(sent.kind)];
+    let kind = &message.module.declaration.messages[usize::from(sent.kind)];
     let text = |value: &Value| match value {
         Value::Number(number) => number.to_string(),
         Value::Text(text) => short(text),

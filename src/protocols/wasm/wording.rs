@@ -42,7 +42,7 @@ fn on_message(
     from: NodeId,
     message: &Message,
 ) -> Option<Wording> {
-    let kind = message.module.sheet.messages[usize::from(message.sent.kind)].name;
+    let kind = message.module.descriptor.messages[usize::from(message.sent.kind)].name;
     let number = |name| field(message, name)?.as_str().parse::<u64>().ok();
     let is_rejected = step.sent::<Wasm>().any(is_rejection);
     if kind.starts_with("Msg") && (1..old.disk.term).contains(&message.sent.epoch) {

@@ -16,7 +16,12 @@
 //! omitted settle               a step of the original run that has no place on the time axis
 //! ```
 
+mod choices;
+mod edit;
+mod faults;
 mod helper;
+mod replicas;
+mod requests;
 mod text;
 
 use super::Scenario;
@@ -24,18 +29,19 @@ use super::link::{self, LinkError};
 use crate::model::ids::{ClientId, EndpointSet, NodeId};
 use crate::model::operation::Operation;
 
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) use helper::{helpers_of, moved, renumbered, with_helper};
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) use text::{headers, is_shared, number, unreadable, word_and_rest};
+pub use choices::CHOICES;
+pub use edit::{side_beside, split_header, with_line};
+pub use faults::Reach;
+pub use helper::{helpers_of, moved, renumbered, with_helper};
+pub use text::{headers, is_shared, number, unreadable, word_and_rest};
 
 /// The longest figure, and the longest warm-up.
-pub(crate) const LENGTH_MS_MAX: u64 = 60_000;
-pub(crate) const CALLS_MAX: usize = 200;
-pub(crate) const FAULTS_MAX: usize = 50;
+pub const LENGTH_MS_MAX: u64 = 60_000;
+pub const CALLS_MAX: usize = 200;
+pub const FAULTS_MAX: usize = 50;
 
 /// The built-in comparisons, by the names in stored addresses. The page opens with the first.
-pub(crate) const QUESTIONS: [(&str, &str); 9] = [
+pub const QUESTIONS: [(&str, &str); 9] = [
     ("quorums", include_str!("questions/quorums.txt")),
     ("consensus", include_str!("questions/consensus.txt")),
     ("gossip", include_str!("questions/gossip.txt")),
@@ -48,7 +54,7 @@ pub(crate) const QUESTIONS: [(&str, &str); 9] = [
 ];
 
 #[derive(Clone, Debug)]
-pub(crate) struct Comparison {
+pub struct Comparison {
     /// The header lines that both sides have.
     pub cluster: String,
     /// Each side's own lines: its protocol, then its settings, rules, disks and source.
@@ -63,13 +69,12 @@ pub(crate) struct Comparison {
 
 /// The requests and faults of all runs of a figure. Times count from `origin_ms`.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Plan {
+pub struct Plan {
     pub origin_ms: u64,
     pub end_ms: u64,
     /// The node that is to lead after the warm-up, where a protocol elects its leader.
     pub leader: Option<NodeId>,
     /// True if a client that cannot reach its home asks the next replica, not the node that it asked last.
-    #[cfg(any(test, target_arch = "wasm32"))]
     pub fails_over: bool,
     /// The first client sends these when the run starts.
     pub preparation: Vec<Operation>,
@@ -82,14 +87,14 @@ pub(crate) struct Plan {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Fault {
+pub struct Fault {
     pub kind: FaultKind,
     pub from_ms: u64,
     pub to_ms: u64,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum FaultKind {
+pub enum FaultKind {
     Partition(EndpointSet),
     Crash(NodeId),
     SiteFailure(u8),
@@ -101,15 +106,15 @@ pub(crate) enum FaultKind {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
-pub(crate) enum Role {
+pub enum Role {
     Leader,
     Follower,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Call {
+pub struct Call {
     pub at_ms: u64,
     pub client: ClientId,
     pub is_write: bool,
@@ -127,7 +132,6 @@ impl Comparison {
             .map_err(|what| LinkError::Invalid { what })
     }
 
-    #[cfg(any(test, target_arch = "wasm32"))]
     pub fn encode(&self) -> Result<String, LinkError> {
         let fragment = link::sealed(self.to_string().into_bytes()).replacen('v', "c", 1);
         let (chars, most) = (fragment.len(), super::bounds::LINK_CHARS_MAX);

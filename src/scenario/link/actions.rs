@@ -10,7 +10,7 @@ use crate::model::ids::{
     CLIENTS_MAX, ClientId, Endpoint, EndpointSet, NODES_MAX, NodeId, NodeSet, RuleId, TimerId,
 };
 use crate::model::operation::{OPERATION_KINDS, Operation, TEXT_BYTES_MAX};
-use crate::protocol::Sheet;
+use crate::protocol::Descriptor;
 use crate::scenario::bounds::WORDS_BYTES_MAX;
 use crate::world::bounds::{RATE_PERMILLE_MAX, SPAN_MS_MAX};
 
@@ -77,7 +77,11 @@ pub(super) fn write_action(out: &mut Writer, kind: &ActionKind) {
     }
 }
 
-pub(super) fn read_action(reader: &mut Reader<'_>, sheet: &Sheet, number: u8) -> Read<ActionKind> {
+pub(super) fn read_action(
+    reader: &mut Reader<'_>,
+    descriptor: &Descriptor,
+    number: u8,
+) -> Read<ActionKind> {
     let (number, has_lists) = match number {
         0..=4 => return Err(format!("action {number} is never a step").into()),
         _ if number == ActionCode::Command as u8 => return StoredCommand::read(reader)?.action(),
@@ -96,7 +100,7 @@ pub(super) fn read_action(reader: &mut Reader<'_>, sheet: &Sheet, number: u8) ->
         match input {
             Input::message | Input::by_ms => {}
             Input::node => inputs.node = node(reader)?,
-            Input::timer => inputs.timer = TimerId(reader.place("the timer", sheet.timers)?),
+            Input::timer => inputs.timer = TimerId(reader.place("the timer", descriptor.timers)?),
             Input::from => inputs.from = side(reader)?,
             Input::to => inputs.to = side(reader)?,
             Input::rate_permille => {
@@ -105,7 +109,7 @@ pub(super) fn read_action(reader: &mut Reader<'_>, sheet: &Sheet, number: u8) ->
             Input::ahead_ms => {
                 inputs.ahead_ms = reader.number32("the clock's jump", SPAN_MS_MAX)?;
             }
-            Input::rule => inputs.rule = rule(reader, sheet)?,
+            Input::rule => inputs.rule = rule(reader, descriptor)?,
             Input::on => inputs.on = reader.number("whether the rule is on", 1)? == 1,
             Input::client if form.code == ActionCode::Invoke => {
                 let first = reader.byte("the client and the operation")?;
@@ -167,8 +171,8 @@ pub(super) fn client(reader: &mut Reader<'_>) -> Read<ClientId> {
     reader.byte("a client").map(ClientId)
 }
 
-pub(super) fn rule(reader: &mut Reader<'_>, sheet: &Sheet) -> Read<RuleId> {
-    reader.place("the rule", sheet.rules).map(RuleId)
+pub(super) fn rule(reader: &mut Reader<'_>, descriptor: &Descriptor) -> Read<RuleId> {
+    reader.place("the rule", descriptor.rules).map(RuleId)
 }
 
 pub(super) fn nodes(reader: &mut Reader<'_>) -> Read<Box<EndpointSet>> {

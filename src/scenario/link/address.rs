@@ -18,7 +18,7 @@ pub(super) fn is_tracker(name: &str) -> bool {
         || TRACKERS.split(' ').any(|tracker| tracker == name)
 }
 
-pub(crate) struct Address {
+pub struct Address {
     /// The part before the query; may be relative or empty.
     pub page: String,
     /// Decoded names and values.

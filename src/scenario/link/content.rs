@@ -37,7 +37,7 @@ use super::{Link, Recorded};
 use crate::model::budget::Budget;
 use crate::model::ids::{NODES_MAX, RuleId, RuleSet};
 use crate::model::sites::{SITES_MAX, Site, Sites};
-use crate::protocol::{Definition, Sheet, Source};
+use crate::protocol::{Definition, Descriptor, Source};
 use crate::protocols::REGISTRY;
 use crate::scenario::blocks::Blocks;
 use crate::scenario::bounds::{ACTIONS_MAX, LINKS_MAX, TEXT_BYTES_MAX, WORDS_BYTES_MAX};
@@ -203,7 +203,7 @@ pub(super) fn read(bytes: &[u8]) -> Read<Link> {
     let protocol = reader.place("the protocol", REGISTRY)?;
     REGISTRY[usize::from(protocol)].ready().map_err(|error| error.said())?;
     let mut scenario = Scenario::of(protocol, read_definition(reader, protocol)?);
-    let sheet = scenario.sheet();
+    let descriptor = scenario.descriptor();
     let mask = reader.number32("the mask of fields", u32::MAX)?;
     if mask & !FIELDS_KNOWN != 0 {
         return Err(format!("it has fields {mask:#x}, of which a newer version knows more").into());
@@ -229,7 +229,7 @@ pub(super) fn read(bytes: &[u8]) -> Read<Link> {
         scenario.pace = Pace::AtRandom;
     }
     if has(STEPS) {
-        scenario.steps = read_steps(reader, sheet)?;
+        scenario.steps = read_steps(reader, descriptor)?;
     }
     let recorded = if has(RECORDED) { Some(read_recorded(reader)?) } else { None };
     if has(ABOUT) {
@@ -259,13 +259,13 @@ pub(super) fn read(bytes: &[u8]) -> Read<Link> {
         })?;
     }
     if has(RULES_OFF) {
-        config.rules = sheet.all_rules();
-        for _ in 0..reader.count("the number of rules", sheet.rules.len())? {
-            config.rules.remove(RuleId(reader.place("a rule that is off", sheet.rules)?));
+        config.rules = descriptor.all_rules();
+        for _ in 0..reader.count("the number of rules", descriptor.rules.len())? {
+            config.rules.remove(RuleId(reader.place("a rule that is off", descriptor.rules)?));
         }
     }
     if has(SETTINGS) {
-        read_settings(reader, sheet, &mut config.settings)?;
+        read_settings(reader, descriptor, &mut config.settings)?;
     }
     if has(DISKS) {
         config.disks = read_map(reader, "disk", |reader| {
@@ -288,7 +288,7 @@ pub(super) fn read(bytes: &[u8]) -> Read<Link> {
         scenario.budget = Some(Budget::of_numbers(reader.bytes("the budget", count)?));
     }
     if has(RULES_OFF_AT) {
-        let all = sheet.all_rules();
+        let all = descriptor.all_rules();
         scenario.config.rules_off_at = read_map(reader, "node with other rules", |reader| {
             let node = self::node(reader)?;
             Ok((node, RuleSet(reader.number("the rules that are off there", all.0)?)))
@@ -409,9 +409,13 @@ fn read_map<K: Ord, V>(
     Ok(map)
 }
 
-fn read_settings(reader: &mut Reader<'_>, sheet: &Sheet, settings: &mut [u32]) -> Read<()> {
-    for _ in 0..reader.count("the number of settings", sheet.settings.len())? {
-        let place = reader.place("a setting", sheet.settings)?;
+fn read_settings(
+    reader: &mut Reader<'_>,
+    descriptor: &Descriptor,
+    settings: &mut [u32],
+) -> Read<()> {
+    for _ in 0..reader.count("the number of settings", descriptor.settings.len())? {
+        let place = reader.place("a setting", descriptor.settings)?;
         let value = reader.number32("its value", u32::MAX)?;
         if let Some(setting) = settings.get_mut(usize::from(place)) {
             *setting = value;

@@ -3,7 +3,7 @@
 use super::actions::{client, node, rule};
 use super::pack::{Read, Reader, Writer};
 use super::steps::{read_selector, unknown, write_selector};
-use crate::protocol::Sheet;
+use crate::protocol::Descriptor;
 use crate::scenario::Expectation;
 use crate::scenario::bounds::TEXT_BYTES_MAX;
 use crate::world::Status;
@@ -73,7 +73,7 @@ pub(super) fn write_expectation(out: &mut Writer, expectation: &Expectation) {
 
 pub(super) fn read_expectation(
     reader: &mut Reader<'_>,
-    sheet: &Sheet,
+    descriptor: &Descriptor,
     number: u8,
 ) -> Read<Expectation> {
     Ok(match number {
@@ -91,7 +91,7 @@ pub(super) fn read_expectation(
             Expectation::Reply(client(reader)?, reader.text("the expected reply", TEXT_BYTES_MAX)?)
         }
         HOLDS | VIOLATED => {
-            let place = reader.place("the invariant", sheet.invariants)?;
+            let place = reader.place("the invariant", descriptor.invariants)?;
             Expectation::Invariant(place, number == VIOLATED)
         }
         ALL_HOLD => Expectation::AllHold,
@@ -105,7 +105,7 @@ pub(super) fn read_expectation(
             Expectation::History(MODELS[usize::from(place)].model, number == HISTORY_IS)
         }
         RULE_MISSED | RULE_APPLIED => {
-            Expectation::Rule(rule(reader, sheet)?, number == RULE_APPLIED)
+            Expectation::Rule(rule(reader, descriptor)?, number == RULE_APPLIED)
         }
         number => return Err(unknown("its kind", number).into()),
     })

@@ -18,7 +18,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
 use super::pack::{Read, Reader, Writer};
 use super::{CONTENT_BYTES_MAX, DELTA, LinkError, delta, sealed_with, unsealed};
-use crate::protocols::{REGISTRY, written};
+use crate::protocols::{REGISTRY, python};
 use stdx::{Say, phrase};
 
 #[cfg(test)]
@@ -75,7 +75,7 @@ fn candidates(content: &[u8]) -> Read<Vec<Vec<u8>>> {
 fn subject_key(content: &[u8]) -> Read<String> {
     let reader = &mut Reader::new(content);
     let id = REGISTRY[usize::from(reader.place("the protocol", REGISTRY)?)].id();
-    if id != written::ID {
+    if id != python::ID {
         return Ok(id.to_owned());
     }
     reader.number32("the version of the protocol's language", u32::MAX)?;

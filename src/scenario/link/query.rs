@@ -138,7 +138,7 @@ fn names(empty: &Scenario) -> String {
         "protocol, nodes, clients, seed, pace, budget, workload, without, delay, loss, duplicate, \
                      ordered, retry, give-up"
             .to_owned();
-    for setting in empty.sheet().settings {
+    for setting in empty.descriptor().settings {
         names.push_str(", set.");
         names.push_str(setting.id);
     }
@@ -179,9 +179,9 @@ pub fn to_query(scenario: &Scenario) -> Option<String> {
     if words + parts + steps.len() > 0 || *open_at > 0 || !blocks.is_empty() {
         return None;
     }
-    let sheet = scenario.sheet();
-    let default = default_config(sheet);
-    let mut query = format!("protocol={}", sheet.id);
+    let descriptor = scenario.descriptor();
+    let default = default_config(descriptor);
+    let mut query = format!("protocol={}", descriptor.id);
     let mut add = |name: &str, value: String, is_default: bool| {
         if !is_default {
             query.push_str(&format!("&{name}={value}"));
@@ -199,10 +199,10 @@ pub fn to_query(scenario: &Scenario) -> Option<String> {
     }
     let off: Vec<&str> = (default.rules.iter())
         .filter(|rule| !config.rules.contains(*rule))
-        .filter_map(|rule| sheet.rules.get(usize::from(rule.0)).map(|rule| rule.id))
+        .filter_map(|rule| descriptor.rules.get(usize::from(rule.0)).map(|rule| rule.id))
         .collect();
     add("without", off.join(","), off.is_empty());
-    for (setting, value) in sheet.settings.iter().zip(&config.settings) {
+    for (setting, value) in descriptor.settings.iter().zip(&config.settings) {
         let name = format!("set.{}", setting.id);
         add(&name, setting.print(*value), *value == setting.default);
     }

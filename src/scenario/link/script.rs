@@ -3,12 +3,15 @@
 //! Its text is the fragment of the figure's address, so what one version writes every later one must read:
 //! `s1.cut-n3-100-500.A-write-140.B-read-300.end`. The last word shows that a link is whole.
 
+mod plan;
+
 use std::fmt;
 
 use serde::Serialize;
 use stdx::Phrase;
 
 use super::strip::{fragment_of, fully_decoded, unwrapped};
+pub use plan::{FIRST, ORIGIN_MS};
 
 /// The length of the figure, in milliseconds.
 pub const END_MS: u64 = 1000;
@@ -32,9 +35,9 @@ const QUOTED_MAX: usize = 40;
 
 /// One replica is cut off from the other two for a while. Its client still reaches it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "BandsPartition"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "BandsPartition"))]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Partition {
+pub struct Partition {
     pub replica: usize,
     pub from_ms: u64,
     pub to_ms: u64,
@@ -42,9 +45,9 @@ pub(crate) struct Partition {
 
 /// An operation that a client is to send.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "BandsCall"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "BandsCall"))]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Call {
+pub struct Call {
     pub client: usize,
     pub is_write: bool,
     pub at_ms: u64,
@@ -52,15 +55,14 @@ pub(crate) struct Call {
 
 /// Calls keep their places in the list when they are moved, so that edits can name them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Script {
+pub struct Script {
     pub partition: Option<Partition>,
     pub calls: Vec<Call>,
 }
 
 #[derive(Debug)]
-pub(crate) struct ScriptError {
+pub struct ScriptError {
     /// A stable word for translation, which only the page reads.
-    #[cfg_attr(not(any(test, target_arch = "wasm32")), expect(dead_code))]
     pub code: &'static str,
     pub message: Phrase,
 }

@@ -15,7 +15,7 @@ use super::actions::{read_action, write_action};
 use super::expectations::{read_expectation, write_expectation};
 use super::pack::{Read, Reader, Writer};
 use crate::model::ids::{CLIENTS_MAX, ClientId, Endpoint, NODES_MAX, NodeId};
-use crate::protocol::Sheet;
+use crate::protocol::Descriptor;
 use crate::scenario::bounds::{STEP_ACTIONS_MAX, STEPS_MAX, WORDS_BYTES_MAX};
 use crate::scenario::{Language, MessageVerb, Selector, Step};
 use crate::world::bounds::{CLOCK_MS_MAX, SPAN_MS_MAX};
@@ -80,11 +80,11 @@ pub(super) fn write_steps(out: &mut Writer, steps: &[Step]) {
 }
 
 /// Reads steps; every place in a list of the protocol's is within it.
-pub(super) fn read_steps(reader: &mut Reader<'_>, sheet: &Sheet) -> Read<Vec<Step>> {
+pub(super) fn read_steps(reader: &mut Reader<'_>, descriptor: &Descriptor) -> Read<Vec<Step>> {
     let count = reader.count("the number of steps", STEPS_MAX)?;
     let mut last_at_ms = 0;
     let mut step = |place: usize| {
-        let step = read_step(reader, sheet, &mut last_at_ms);
+        let step = read_step(reader, descriptor, &mut last_at_ms);
         step.map_err(|what| format!("step {place}: {what}").into())
     };
     (1..=count).map(&mut step).collect()
@@ -139,10 +139,10 @@ fn write_step(out: &mut Writer, step: &Step, last_at_ms: &mut u64) {
     }
 }
 
-fn read_step(reader: &mut Reader<'_>, sheet: &Sheet, last_at_ms: &mut u64) -> Read<Step> {
+fn read_step(reader: &mut Reader<'_>, descriptor: &Descriptor, last_at_ms: &mut u64) -> Read<Step> {
     let first = reader.byte("its kind")?;
     Ok(match first {
-        0..NOTE => Step::Act(read_action(reader, sheet, first)?),
+        0..NOTE => Step::Act(read_action(reader, descriptor, first)?),
         NOTE..RUN => Step::Note(language(first - NOTE)?, reader.text("the note", WORDS_BYTES_MAX)?),
         RUN => Step::Run(reader.number32("its span", SPAN_MS_MAX)?),
         AT_LATER => {
@@ -157,7 +157,7 @@ fn read_step(reader: &mut Reader<'_>, sheet: &Sheet, last_at_ms: &mut u64) -> Re
         STEPS => Step::Steps(reader.number32("its count", STEP_ACTIONS_MAX)?),
         SETTLE => Step::Settle,
         WAIT => Step::Wait(reader.number32("its span", SPAN_MS_MAX)?),
-        EXPECTATION..MESSAGE => Step::Expect(read_expectation(reader, sheet, first)?),
+        EXPECTATION..MESSAGE => Step::Expect(read_expectation(reader, descriptor, first)?),
         MESSAGE.. => {
             let selector = read_selector(reader, first)?;
             let verb = match (first & !MESSAGE) >> VERB_SHIFT {

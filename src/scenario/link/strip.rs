@@ -33,7 +33,7 @@ pub(super) fn fragment_of(text: &str) -> &str {
 }
 
 /// True if a text begins like `v1.`, `s1.` or `c1.`.
-pub(crate) fn is_versioned(text: &str) -> bool {
+pub fn is_versioned(text: &str) -> bool {
     let version = text.strip_prefix(['v', 's', 'c']).unwrap_or_default();
     let rest = version.trim_start_matches(|c: char| c.is_ascii_digit());
     rest.len() < version.len() && rest.starts_with('.')

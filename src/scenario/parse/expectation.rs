@@ -2,7 +2,7 @@
 
 use super::selector;
 use crate::model::ids::NodeId;
-use crate::protocol::Sheet;
+use crate::protocol::Descriptor;
 use crate::scenario::expect::Expectation;
 use crate::scenario::line_reader::{Line, Parsed, client, node, rule};
 use crate::world::{Config, Status};
@@ -11,7 +11,7 @@ use stdx::{Phrase, phrase};
 
 pub(super) fn expectation(
     line: &mut Line<'_>,
-    sheet: &Sheet,
+    descriptor: &Descriptor,
     config: &Config,
 ) -> Parsed<Expectation> {
     const FORMS: &str = "leader NODE, NODE FACT VALUE, NODE crashed, reply CLIENT RESULT, \
@@ -37,10 +37,11 @@ pub(super) fn expectation(
         }
         "violated" | "holds" => {
             let name = line.word("the name of an invariant")?;
-            match sheet.invariant(name) {
+            match descriptor.invariant(name) {
                 Some(place) => Expectation::Invariant(place, word == "violated"),
                 None => {
-                    let names: Vec<&str> = sheet.invariants.iter().map(|item| item.id).collect();
+                    let names: Vec<&str> =
+                        descriptor.invariants.iter().map(|item| item.id).collect();
                     return line.no_such("invariant", &names);
                 }
             }
@@ -52,12 +53,12 @@ pub(super) fn expectation(
             Expectation::AllHold
         }
         "refused" => Expectation::Refused,
-        "message" => Expectation::InFlight(selector(line, sheet, config)?, true),
+        "message" => Expectation::InFlight(selector(line, descriptor, config)?, true),
         "no" => {
             if !line.accept("message") {
                 return line.error_here("expected `message`");
             }
-            Expectation::InFlight(selector(line, sheet, config)?, false)
+            Expectation::InFlight(selector(line, descriptor, config)?, false)
         }
         "history" => {
             let holds = !line.accept("not");
@@ -74,9 +75,9 @@ pub(super) fn expectation(
                 }
             }
         }
-        "applied" | "missed" => Expectation::Rule(rule(line, sheet)?, word == "applied"),
+        "applied" | "missed" => Expectation::Rule(rule(line, descriptor)?, word == "applied"),
         word => match node(word) {
-            Some(node) => node_expectation(line, sheet, node)?,
+            Some(node) => node_expectation(line, descriptor, node)?,
             None if client(word).is_some() => {
                 return line.error(phrase!("expected `reply {0}` and a result", word));
             }
@@ -91,8 +92,12 @@ pub(super) fn expectation(
     })
 }
 
-fn node_expectation(line: &mut Line<'_>, sheet: &Sheet, node: NodeId) -> Parsed<Expectation> {
-    let period = sheet.period;
+fn node_expectation(
+    line: &mut Line<'_>,
+    descriptor: &Descriptor,
+    node: NodeId,
+) -> Parsed<Expectation> {
+    let period = descriptor.period;
     let period = if period.is_empty() { String::new() } else { format!("{period}, ") };
     let expected = format!("up, paused, crashed, role, {period}log, committed, value or a field");
     let mut fact = line.word(&expected)?.to_owned();

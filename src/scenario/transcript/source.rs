@@ -90,7 +90,7 @@ pub(super) fn heading(world: &World, kind: &ActionKind) -> String {
 
 /// `Fill (row 0 · token 1)`.
 pub(super) fn payload(world: &World, id: MessageId) -> Option<String> {
-    let kind = kind_name(world.sheet(), world.message(id)?.kind);
+    let kind = kind_name(world.descriptor(), world.message(id)?.kind);
     let detail = world.message_label(id)?.detail();
     Some(if detail.is_empty() { kind.to_owned() } else { format!("{kind} ({detail})") })
 }

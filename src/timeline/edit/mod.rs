@@ -19,7 +19,7 @@ use replayer::Replayer;
 const REPLAY_WORK_MAX: u64 = 25_000_000;
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Edit {
+pub enum Edit {
     /// The user's action has just started the present branch. The rest of the `former` branch follows.
     Insert {
         former: Moment,
@@ -35,7 +35,7 @@ pub(crate) enum Edit {
 
 /// The reason why a step is left out, or why a whole edit is refused.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Obstacle {
+pub enum Obstacle {
     Deleted,
     Refused(Refusal),
     NotSent,
@@ -48,7 +48,7 @@ pub(crate) enum Obstacle {
 
 /// The result of an edit for a step of the former branch.
 #[derive(Clone, Debug)]
-pub(crate) struct Fate {
+pub struct Fate {
     /// The step's new number. For a step that is left out, the number of the step before the gap.
     pub index: u64,
     pub obstacle: Option<Obstacle>,
@@ -56,9 +56,9 @@ pub(crate) struct Fate {
 
 /// The origin of a step of the edited branch.
 #[derive(Clone, Copy, Debug, PartialEq, serde::Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
-pub(crate) enum StepOrigin {
+pub enum StepOrigin {
     Inserted,
     Moved,
     Kept,
@@ -67,7 +67,7 @@ pub(crate) enum StepOrigin {
 }
 
 /// The differences between two branches. Both lists begin with the step after the fork.
-pub(crate) struct EditReport {
+pub struct EditReport {
     pub former: BranchId,
     pub edited: BranchId,
     pub fork: u64,
@@ -88,7 +88,7 @@ impl EditReport {
 
 impl Timeline {
     /// Makes an edit, and goes to the edited step. After an error, the caller discards the unfinished branch.
-    pub(crate) fn edit(&mut self, edit: Edit) -> Result<EditReport, Obstacle> {
+    pub fn edit(&mut self, edit: Edit) -> Result<EditReport, Obstacle> {
         let Moment { branch, index } = self.cursor;
         let (report, shown) = match edit {
             Edit::Insert { former } => {
@@ -124,7 +124,7 @@ impl Timeline {
     }
 
     /// Goes to a moment, and removes all but the first `count` branches.
-    pub(crate) fn discard_branches(&mut self, count: usize, back_to: Moment) {
+    pub fn discard_branches(&mut self, count: usize, back_to: Moment) {
         self.seek(back_to.branch, back_to.index);
         self.recent = None;
         self.branches.truncate(count);

@@ -28,9 +28,9 @@ use crate::why::script::kind_at;
 use crate::why::successors::{after, variants};
 use crate::world::{Envelope, World};
 
-/// The steps before and after the turning point that are examined.
+/// The number of steps examined on each side of the step that made the violation unavoidable.
 const WINDOW_STEPS: u64 = 200;
-/// The most outcomes of a step whose lines are compared.
+/// The maximum number of outcomes of a step's random choices whose executed lines are compared.
 const OUTCOMES_MAX: usize = 16;
 
 #[derive(Default)]
@@ -40,14 +40,14 @@ pub(super) struct Blame {
     pub race: Option<Race>,
 }
 
-/// A message without its id, so that a copy equals its original.
+/// A message's sender, receiver and content hash. It omits the id, so that a duplicate equals its original.
 type Content = (Endpoint, Endpoint, u64);
 
 fn content(envelope: &Envelope) -> Content {
     (envelope.from, envelope.to, envelope.hash)
 }
 
-/// A step of the run.
+/// What the rules for assigning blame need to know about one step of the run.
 struct Step {
     number: u64,
     kind: ActionKind,
@@ -55,7 +55,7 @@ struct Step {
     is_code: bool,
     changes_fields: bool,
     changes_timers: bool,
-    /// The message that arrives, with the index of its kind and the step that sent it.
+    /// The message that the step delivers, if any, with the index of its kind and the step that sent it.
     received: Option<(Content, u8, u64)>,
     sent: Vec<Content>,
 }
@@ -95,7 +95,7 @@ impl Step {
     }
 }
 
-/// The steps of a run around its turning point.
+/// The steps of a run around its turning point, the step after which the violation is unavoidable.
 pub(super) struct Window<'a> {
     run: &'a Run,
     reader: Option<&'a dyn CodeReader>,
@@ -135,13 +135,15 @@ impl<'a> Window<'a> {
         self.step(step.received?.2)
     }
 
-    /// True for a timeout that only sends, or that sends a message again.
+    /// True for a timeout that retransmits: it sends without changing any field, or it repeats an earlier
+    /// message.
     fn is_retry(&self, step: &Step) -> bool {
         let is_old = |message| self.before(step.number).any(|it| it.sent.contains(message));
         step.is_timeout() && step.sent.iter().any(|it| !step.changes_fields || is_old(it))
     }
 
-    /// If a step handles a message for the second time, the duplication or the retry that made the copy.
+    /// If `step` handles a message that was handled before, returns the duplication or retry that sent it
+    /// again.
     fn repetition(&self, step: &Step) -> Option<&Step> {
         let message = step.content()?;
         self.before(step.number).find(|it| it.content() == Some(message))?;
@@ -158,7 +160,7 @@ impl<'a> Window<'a> {
                 self.first_fault(point.step, fault),
             );
         }
-        // Such a run is not doomed: it fails only as long as it repeats its loop.
+        // A livelock never becomes unavoidable: the run fails only for as long as it repeats its loop.
         if is_liveness && point.step == self.run.futures.length {
             let start = self.run.timeline.loop_of(BranchId(0));
             return blamed(start.and_then(|(start, _)| self.ignored_message(start)), None);
@@ -177,9 +179,11 @@ impl<'a> Window<'a> {
         }
     }
 
-    /// The cause of a run that is doomed by the faults up to the step `fault`, and open to them from `turn`.
+    /// The step to blame when the faults up to the step `fault` make the violation unavoidable, and the run
+    /// was vulnerable to them from the step `turn` on.
     fn around_fault(&self, turn: u64, fault: u64) -> Option<u64> {
-        // In a run without progress, timers repeat their messages whatever has gone wrong.
+        // Repeated messages are blamed only for safety violations. Without progress, timers always
+        // retransmit.
         let is_safety = !self.run.futures.failure.is_liveness();
         let is_repeated =
             |it: &&Step| is_safety && self.is_cause(it) && self.repetition(it).is_some();
@@ -193,7 +197,8 @@ impl<'a> Window<'a> {
             .or_else(|| self.consequence(turn))
     }
 
-    /// If a step stands for the world outside the design, the step of code that responds to it.
+    /// If `step` models the environment (a request, a command, or a random choice between branches), returns
+    /// the step of protocol code that responds to it.
     fn after_input(&self, step: &Step, work: &mut u64) -> Option<u64> {
         let mut later = self.after(step.number);
         let response = match self.run.curve.inputs.origin(step.number as u32) {
@@ -206,7 +211,7 @@ impl<'a> Window<'a> {
         Some(response?.number)
     }
 
-    /// True if another outcome of a step's choices would run other lines.
+    /// True if different outcomes of the step's random choices would execute different source lines.
     fn chooses_a_branch(&self, step: &Step, work: &mut u64) -> bool {
         let before = self.run.timeline.world_at(BranchId(0), step.number - 1).fork(0);
         let action = step.kind.clone().at(0);
@@ -232,7 +237,7 @@ impl<'a> Window<'a> {
         let is_message = |number| self.step(number).is_some_and(|it| it.received.is_some());
         let loser = race.as_ref().filter(|race| match race.winner == step.number {
             true => race.is_winner_unaffected || race.is_winner_a_writer,
-            // A late message has undone a newer one, and the rest of the run only brings that to light.
+            // A late message overwrote the effect of a newer one, and the rest of the run only reveals that.
             false => race.is_winner_unaffected && is_message(race.winner) && is_message(race.loser),
         });
         let is_symptom = step.number == self.run.futures.length && self.repetition(step).is_none();
@@ -242,8 +247,8 @@ impl<'a> Window<'a> {
         Blame { step: Some(blamed.number), occasion, race }
     }
 
-    /// The step that leaves a run open to a fault. A node that learns of a promise is not to blame if the
-    /// node that made it crashes.
+    /// The step to blame for leaving the run vulnerable to `fault`. That is `step`, unless it handles a
+    /// message from the node that then crashes, in which case it is the step that sent the message.
     fn exposure(&self, step: &Step, fault: Option<u64>) -> u64 {
         let crashed = fault.and_then(|it| match kind_at(&self.run.timeline, it) {
             ActionKind::Crash(node) => Some(Endpoint::Node(*node)),
@@ -253,8 +258,9 @@ impl<'a> Window<'a> {
         self.sender(step).filter(|it| is_from_crashed && it.is_code).unwrap_or(step).number
     }
 
-    /// In a run without progress, the first later step that ignores a message. A retry comes first, because
-    /// its sender is waiting. A timer's message that never has an effect is only a heartbeat.
+    /// For a liveness violation, the first step after `since` that receives a message without any effect. An
+    /// ignored retry is preferred, since its sender is waiting. A timer's message that never has an effect is
+    /// taken for a heartbeat and skipped.
     fn ignored_message(&self, since: u64) -> Option<u64> {
         let kind = |step: &Step| step.received.map(|it| it.1);
         let matters =
@@ -267,7 +273,7 @@ impl<'a> Window<'a> {
         Some(retry.or_else(|| ignored().find(|it| !is_timed(it)))?.number)
     }
 
-    /// The step of code that acts on a turning point which is no such step itself.
+    /// The step of protocol code to blame when the turning point `turn` is a fault, a wait or a retry.
     fn consequence(&self, turn: u64) -> Option<u64> {
         let is_relevant = |it: &&Step| it.is_code && self.is_cause(it);
         let is_start = |it: &&Step| matches!(it.kind, ActionKind::ChooseAtStart { .. });
@@ -285,7 +291,8 @@ impl<'a> Window<'a> {
             .or_else(|| self.before(turn.number).rfind(is_relevant).map(|it| it.number))
     }
 
-    /// The first later step that would run other lines if the run had neither this step nor later waits.
+    /// The first later step that would execute different source lines if `turn` were left out and no more
+    /// time passed.
     fn diverted_by(&self, turn: &Step) -> Option<u64> {
         let mut world = self.run.timeline.world_at(BranchId(0), turn.number - 1);
         for step in self.after(turn.number).filter(|_| self.reader.is_some()) {

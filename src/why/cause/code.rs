@@ -1,4 +1,4 @@
-//! The code that a step has run, and the values that it has read.
+//! Traces which source lines a step of a Python model executed, and which values it read.
 
 use std::sync::OnceLock;
 
@@ -10,20 +10,20 @@ use crate::timeline::{BranchId, Timeline};
 use crate::world::World;
 use crate::world::tracing::Tracing;
 
-/// The most conditions that are quoted before the main line.
+/// The maximum number of enclosing conditions that are quoted before the blamed source line.
 const GUARDS_MAX: usize = 3;
-/// The most characters of a quoted line.
+/// A quoted source line is truncated to this many characters.
 const LINE_CHARS_MAX: usize = 160;
 
-/// The source code of one step.
+/// An excerpt of the source code that one step executed, with the values that it read.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyCode"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "WhyCode"))]
 pub struct Code {
     /// The handler's name.
     pub function: String,
     /// The number of the main line: the one that failed, lacked a rule, or had the main effect.
     pub line: u32,
-    /// The last conditions that led to that line, and the line itself, each with its number.
+    /// The innermost conditions that enclose the main line, and then that line, each as line number and text.
     pub lines: Vec<(u32, String)>,
     /// The arguments, fields and clock readings of the handler, as names with their values.
     pub values: Vec<(String, String)>,
@@ -32,14 +32,14 @@ pub struct Code {
 /// The observable behaviour of a step, for comparison with the same event in another run.
 #[derive(Default, PartialEq, Eq)]
 pub(super) struct Behaviour {
-    /// The lines that ran, each once; none for a built-in protocol.
+    /// The numbers of the executed source lines, each listed once; empty for a built-in protocol.
     pub path: Vec<u32>,
-    /// The assigned values, and the hashes of the messages sent.
+    /// The values that the step assigned, and the hashes of the messages that it sent.
     pub results: (Vec<String>, Vec<u64>),
 }
 
 impl Behaviour {
-    /// The behaviour of a step of a run.
+    /// The executed lines and the effects of the given step of the timeline.
     pub fn at(reader: Option<&dyn CodeReader>, timeline: &Timeline, step: u64) -> Self {
         let [before, after] = [step - 1, step].map(|it| timeline.world_at(BranchId(0), it));
         let action = timeline.action(BranchId(0), step - 1).map(std::slice::from_ref);
@@ -65,13 +65,13 @@ impl Behaviour {
     }
 }
 
-/// Traces steps. The page fetches this code only for a protocol that has source code, so it is reached
-/// through [`provide`] alone.
+/// Traces the source code that a step executes. The web page downloads the tracer only for protocols that
+/// have source code, so it must be reachable only through [`provide`].
 pub(super) trait CodeReader {
-    /// The lines that the last of some actions runs.
+    /// Applies `actions` to the state `before`, and returns the source lines that the last action executes.
     fn lines(&self, before: &World, actions: &[Action]) -> Vec<Line>;
 
-    /// `None` if the action runs no source code.
+    /// The excerpt of source code that `action` executes in the state `before`; `None` if it executes none.
     fn code(&self, before: &World, action: &Action) -> Option<Code>;
 }
 
@@ -79,10 +79,10 @@ type Constructor = fn(&World) -> Option<Box<dyn CodeReader>>;
 
 static CONSTRUCTOR: OnceLock<Constructor> = OnceLock::new();
 
-/// Makes tracing available. The page calls this once it has fetched the code.
+/// Registers the tracer for `reader`. The web page calls this once it has downloaded the tracer's code.
 pub(crate) fn provide() {
     let constructor: Constructor = |world| Some(Box::new(Tracing::of(world)?));
-    // The optimiser would turn the only possible value into a direct call.
+    // Without `black_box`, the optimiser would call the tracer directly, and it could not be loaded lazily.
     CONSTRUCTOR.get_or_init(|| std::hint::black_box(constructor));
 }
 
@@ -91,14 +91,15 @@ pub(crate) fn is_provided() -> bool {
     CONSTRUCTOR.get().is_some()
 }
 
-/// `None` for a built-in protocol.
+/// A tracer for the protocol's source code; `None` for a built-in protocol, or before [`provide`] is called.
 pub(super) fn reader(world: &World) -> Option<Box<dyn CodeReader>> {
     #[cfg(not(target_arch = "wasm32"))]
     provide();
     CONSTRUCTOR.get()?(world)
 }
 
-/// The trace and the inputs of the last of some actions.
+/// Applies `actions` to `world` with tracing on, and returns the last action's trace and the variables it
+/// read.
 fn traced(tracing: &Tracing, world: &World, actions: &[Action]) -> Option<(Trace, Vec<Variable>)> {
     let (mut traced, mut traces) = (tracing.attach(world, true), Vec::new());
     for action in actions {
@@ -126,7 +127,7 @@ impl CodeReader for Tracing {
         let main = main_line(&trace.lines, &text)?;
         let mut quoted = vec![&trace.lines[main]];
         for guard in trace.lines[..main].iter().rev().filter(|it| it.kind == "branch") {
-            // A condition that skipped its block would read as if it had led to the main line.
+            // Quote only conditions whose block contains the main line; others would seem to have led to it.
             let encloses = guard.taken == Some(true)
                 && self.tracer.block_end(guard.line) >= quoted[0].line
                 && guard.line < quoted[0].line;
@@ -143,13 +144,14 @@ impl CodeReader for Tracing {
     }
 }
 
-/// The index of the line that says most about a step.
+/// The index of the executed line that best explains a step. In order of preference, that line checks a
+/// switched-off rule, fails, or sends or changes something.
 fn main_line(lines: &[Line], text: &dyn Fn(&Line) -> String) -> Option<usize> {
     let changes = |line: &Line| line.changes.iter().any(|it| !it.name.starts_with("ghost."));
     let sends = |line: &Line| {
         line.effects.iter().any(|it| matches!(it.kind, "send" | "broadcast" | "reply"))
     };
-    // `my.done = True` only notes that the step has happened.
+    // Setting a flag, as in `my.done = True`, only records that the step happened, so prefer other lines.
     let is_flag =
         |line: &Line| ["= True", "= False", "= None"].iter().any(|it| text(line).ends_with(it));
     let preferences: [&dyn Fn(&Line) -> bool; 4] = [

@@ -37,35 +37,37 @@ pub(super) use turning_point::TurningPoint;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Cause {
-    /// The step to blame; that of the missing rule, if a replay confirms one.
+    /// The step to blame. If a replay confirms a missing rule, this is the step at which the rule would have
+    /// applied.
     pub step: Option<u32>,
-    /// Its source code; `None` for a built-in protocol.
+    /// The source code that the blamed step ran; `None` for a built-in protocol.
     pub code: Option<Code>,
-    /// The fault or delay that the code mishandles.
+    /// The step of the fault or delay that the blamed code mishandles, if there is one.
     pub occasion: Option<u32>,
-    /// Two steps whose other order would have avoided the violation.
+    /// Two steps that would have avoided the violation had they come in the opposite order.
     pub race: Option<[u32; 2]>,
-    /// The step from which no future escapes without a further fault, repair, delay or request. `None` if a
-    /// missing rule explains the run, or if futures escape until its last step.
+    /// The step from which the violation is unavoidable without a further fault, repair, delay or request.
+    /// `None` if a missing rule explains the run, or if the violation is avoidable until the last step.
     pub unavoidable_from: Option<u32>,
-    /// True if the state graph has decided that, and false for a sample.
+    /// True if `unavoidable_from` comes from exploring the state graph, and false if it comes from sampling.
     pub is_exact: bool,
-    /// The same in sentences.
+    /// Sentences for the user about the occasion, the race, and how certain the result is.
     pub notes: Vec<Phrase>,
 }
 
 impl Cause {
-    /// The cause of a run whose missing rule would have decided a step, or none.
+    /// The cause of a violation that a switched-off rule explains. `step` is where the rule would have
+    /// applied.
     pub(super) fn of_rule(run: &Run, step: Option<u32>) -> Self {
         let blame = Blame { step: step.map(u64::from), ..Blame::default() };
         Cause::new(run, code::reader(run.timeline.world()).as_deref(), blame)
     }
 
-    /// The cause of a run whose turning point is known.
+    /// Derives the cause from `point`, the step after which the violation could not be avoided.
     pub(super) fn of_turn(run: &Run, point: &mut TurningPoint) -> Self {
         let Run { timeline, futures, .. } = run;
         let reader = code::reader(timeline.world());
-        // The search for races asks the oracle about other runs.
+        // Read the evidence first, because the search for races adds states of other runs to the oracle.
         let evidence = point.oracle.evidence();
         let blame = Window::new(run, reader.as_deref(), point.step).blame(point);
         let mut cause = Cause::new(run, reader.as_deref(), blame);
@@ -119,12 +121,13 @@ impl Cause {
         }
     }
 
-    /// The step at which to look for the closest escape.
-    pub(crate) fn last_chance(&self) -> Option<u32> {
+    /// The step from which to look for a run that avoids the violation: the blamed step, or the step that
+    /// made the violation unavoidable if that is earlier.
+    pub fn last_chance(&self) -> Option<u32> {
         self.step.into_iter().chain(self.unavoidable_from).min().map(|step| step.max(1))
     }
 
-    /// The step with its line, as the headline names them.
+    /// The blamed step and its source line as the headline names them, such as "step 11, line 17".
     pub(crate) fn location(&self) -> Option<Phrase> {
         Some(match &self.code {
             Some(code) => phrase!("step {0}, line {1}", self.step?, code.line),
@@ -132,7 +135,8 @@ impl Cause {
         })
     }
 
-    /// The headline, if a step is to blame. `violation` is its last sentence.
+    /// The headline that names the blamed step and ends with the sentence `violation`; `None` if no step is
+    /// blamed.
     pub(super) fn headline(&self, run: &Run, violation: impl Say) -> Option<Phrase> {
         let step = self.step?;
         let text = sentence_of(&run.timeline, BranchId(0), step.into())?;
@@ -153,7 +157,8 @@ fn other_order(later: u64, earlier: u64) -> Phrase {
     phrase!("Had step {0} come before step {1}, the run could have escaped.", later, earlier)
 }
 
-/// The last fault or wait before a step that the violation needs.
+/// The last fault before `step` that the violation depends on. A wait counts too if the model reads the
+/// clock.
 fn last_fault(run: &Run, step: u64) -> Option<u64> {
     let reads_clock = run.timeline.world().config().declares(|it| it.reads_clock);
     let is_wait = |step| reads_clock && *kind_at(&run.timeline, step) == ActionKind::Wait;

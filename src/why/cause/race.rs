@@ -1,4 +1,5 @@
-//! Races: two steps of a run that could have come in the other order, which avoids the violation.
+//! Finds races: two steps of a run that could have come in the opposite order, and would then have avoided
+//! the violation. The *winner* is the step that came first, and the *loser* is the other.
 
 use super::code::{Behaviour, CodeReader};
 use super::turning_point::Oracle;
@@ -9,16 +10,17 @@ use crate::why::run::Run;
 use crate::why::script::{Entry, Matching, Replay, script};
 use crate::world::World;
 
-/// The most steps of a run that is searched for races, and the work of that search.
+/// Only runs of at most `STEPS_MAX` steps are searched for races, for at most `WORK_MAX` work units.
 const STEPS_MAX: u64 = 200;
 const WORK_MAX: u64 = 10_000_000;
 
 pub(super) struct Race {
     pub winner: u64,
     pub loser: u64,
-    /// True if the winner assigns and sends the same in both orders, so that only the loser can do harm.
+    /// True if the earlier step assigns and sends the same in both orders, so only the later step can do
+    /// harm.
     pub is_winner_unaffected: bool,
-    /// True if the winner changes a node that the loser reads or changes, and is thus more than a reader.
+    /// True if the earlier step changes a node that the later step reads or changes.
     pub is_winner_a_writer: bool,
 }
 
@@ -28,7 +30,7 @@ pub(super) struct RaceSearch<'a> {
 }
 
 impl RaceSearch<'_> {
-    /// The race that the step `last` has won, or else the latest race that ended by that step.
+    /// Finds a race in which the step `last` came first, or else the latest race between steps up to `last`.
     pub fn latest(&self, last: u64, oracle: &mut Oracle) -> Option<Race> {
         let length = Some(self.run.futures.length).filter(|it| *it <= STEPS_MAX)?;
         let origin = self.run.timeline.world_at(BranchId(0), 0);
@@ -53,13 +55,14 @@ impl RaceSearch<'_> {
         None
     }
 
-    /// The world before an entry and before the choices that belong to it.
+    /// The state before the entry at `index`, and before the choices that belong to that entry.
     fn before(&self, entries: &[Entry], index: usize) -> World {
         let previous = index.checked_sub(1).map_or(0, |it| entries[it].id);
         self.run.timeline.world_at(BranchId(0), previous.into())
     }
 
-    /// True for two messages, actions or commands at one node, or at several that share their fields.
+    /// True if two steps may race: they are different deliveries, actions or commands, and either they happen
+    /// at the same node or one of them accesses other nodes' fields.
     fn may_conflict(&self, first: &Entry, second: &Entry) -> bool {
         let node = |entry: &Entry| {
             let kind = &entry.action.kind;
@@ -76,8 +79,9 @@ impl RaceSearch<'_> {
                 .is_some_and(|(a, b)| a == b || shares(first) || shares(second))
     }
 
-    /// Replays the rest of the run with the entry `second` first. Every step has to stay possible, or
-    /// else the replay is another run and says nothing about this one.
+    /// Replays `rest` with the entry at index `second` moved to the front, and returns the race if the
+    /// violation is then avoidable. All steps must remain possible, or else the replay says nothing about
+    /// this run.
     fn swapped(
         &self,
         start: &World,

@@ -1,9 +1,9 @@
-//! Decides from the state graph whether a violation can still be avoided.
+//! Decides by exploring the state graph whether a violation can still be avoided.
 //!
 //! The graph has every order of messages and actions and every outcome of a choice, but no further fault or
-//! delay. A timeout is a delay of the work that it interrupts, so a timer fires only when nothing else has to
-//! happen. A world *escapes* if it has a fair continuation without the violation: one that ends, or a fair
-//! cycle. Otherwise the world is *doomed*.
+//! delay. A timeout counts as a delay of the work that it interrupts, so a timer fires only when nothing else
+//! has to happen. A state *escapes* if it has a fair continuation without the violation: one that ends, or a
+//! fair cycle. Otherwise the state is *doomed*.
 
 use language::Fairness;
 use stdx::fingerprint_table::FingerprintTable;
@@ -20,15 +20,15 @@ use crate::why::successors::{after, state_key, variants};
 use crate::world::World;
 use crate::world::repair::repairs;
 
-/// The most states of one question.
+/// The maximum number of states explored to decide whether one state can still avoid the violation.
 const STATES_MAX: usize = 5_000;
-/// The most work of all questions.
+/// The limit, in work units, on all explorations of the state graph for one run.
 const WORK_MAX: u64 = 20_000_000;
 
-/// Answers questions about the worlds of one run.
+/// Decides, for states of one run, whether any fair continuation avoids the violation.
 #[derive(Default)]
 pub(super) struct StateGraph {
-    /// The keys of the states that earlier questions have shown to be doomed.
+    /// The hashes of the states from which the violation has been shown to be unavoidable.
     doomed: FingerprintTable<()>,
     pub work: u64,
 }
@@ -36,25 +36,25 @@ pub(super) struct StateGraph {
 /// An event that is enabled in a state.
 struct Event {
     action: Action,
-    /// Equal for the same event in another state.
+    /// A hash that identifies the same event across different states, for checking fairness.
     key: u64,
     fairness: Fairness,
-    /// True for a timer or a retry that waits for other events.
+    /// True for a timer or a client retry that may not fire yet, because other events have to happen first.
     is_waiting: bool,
 }
 
-/// The target of an edge, before the vertices have their numbers.
+/// Where an edge of the state graph leads, before states are numbered as vertices.
 enum Target {
     State(u64),
     Doomed,
     Blocked,
 }
 
-/// The states that one question has expanded.
+/// The part of the state graph that one call of `is_doomed` has explored.
 #[derive(Default)]
 struct Expansion {
     graph: Graph,
-    /// For each edge.
+    /// The target of each edge, in the order of `graph.edges`.
     targets: Vec<Target>,
     keys: Vec<u64>,
     labels: FingerprintTable<u32>,
@@ -63,7 +63,8 @@ struct Expansion {
 }
 
 impl StateGraph {
-    /// False if the protocol is built in, or if the property needs requests that a graph does not make.
+    /// True if the state graph can be used. It cannot for a built-in protocol, nor for a liveness goal that
+    /// needs further client requests, which the graph does not contain.
     pub fn applies(world: &World, failure: &Failure) -> bool {
         let needs_requests =
             matches!(failure, Failure::Liveness { goal: Goal::Answer(..) | Goal::Convergence, .. });
@@ -75,7 +76,8 @@ impl StateGraph {
         self.doomed.len()
     }
 
-    /// `None` if the graph is too large or incomplete, or if timers or the clock would never get their turn.
+    /// Whether every fair continuation from `world` violates the property. `None` if the graph is too large
+    /// or incomplete, or if timers or the clock would never get their turn.
     pub fn is_doomed(&mut self, world: World, futures: &Futures) -> Option<bool> {
         let mut expansion = Expansion::default();
         for start in self.repaired(world, futures)? {
@@ -88,7 +90,7 @@ impl StateGraph {
             let events = events(&world, futures, &mut self.work);
             let is_good = is_good(&world, futures);
             let may_end = events.iter().all(|it| it.fairness == Fairness::None);
-            // Code that polls the clock may yet make progress.
+            // A model that polls the clock may make progress later, which the graph cannot tell.
             if may_end && !is_good && world.config().declares(|it| it.reads_clock) {
                 return None;
             }
@@ -131,8 +133,8 @@ impl StateGraph {
         Some(())
     }
 
-    /// The world after each outcome of an action. `None` if the outcomes cannot all be listed, as for a large
-    /// random number, or for a random duration of a timer in a design that keeps time.
+    /// The state after each outcome of an action. `None` if the outcomes cannot all be listed, as for a
+    /// random number with a large range, or a timer of random duration in a model that depends on time.
     fn successors(&mut self, world: &World, action: &Action) -> Option<Vec<World>> {
         let is_random = |(_, change): &(_, TimerChange)| match change {
             TimerChange::Arm { min_ms, max_ms, .. } => min_ms != max_ms,
@@ -141,7 +143,7 @@ impl StateGraph {
         let (mut worlds, searched) = (Vec::new(), world.clone().searched());
         for (actions, next) in variants(world, action, &mut self.work)? {
             next.within_bounds().ok()?;
-            // Only a search records these.
+            // Repeat the action in search mode, which alone records large choices and timer changes.
             let probe = after(&searched, &actions, &mut self.work)?;
             if let Some(record) = probe.record()
                 && (record.has_large_choice
@@ -154,7 +156,8 @@ impl StateGraph {
         Some(worlds)
     }
 
-    /// The worlds after all repairs, if the violation is a lack of progress after repairs.
+    /// The possible states after repairing all faults, if the violation is a lack of progress after repairs.
+    /// Otherwise just `world`.
     fn repaired(&mut self, world: World, futures: &Futures) -> Option<Vec<World>> {
         let is_repaired = matches!(futures.failure, Failure::Liveness { is_repaired: true, .. });
         let (needed, mut worlds) = (repairs(&world), vec![world]);
@@ -172,7 +175,8 @@ impl StateGraph {
         Some(worlds)
     }
 
-    /// Queues a world for expansion, unless the world is known or has the violation.
+    /// Returns the edge target for `world`, and queues that state unless it was seen before or violates the
+    /// property.
     fn target(&mut self, world: World, futures: &Futures, expansion: &mut Expansion) -> Target {
         let key = hash_of(&(state_key(&world, &futures.failure), time_key(&world)));
         if self.doomed.get(key).is_some() {
@@ -203,7 +207,8 @@ impl Expansion {
         self.targets.push(target);
     }
 
-    /// A fair cycle through a good state. If the property has to stay true, all its states are good.
+    /// Looks for a fair cycle through a state that satisfies the property. If the property must stay true,
+    /// all states of the cycle must satisfy it.
     fn good_cycle(&mut self, futures: &Futures) -> Cycle {
         let is_lasting =
             matches!(&futures.failure, Failure::Liveness { goal, .. } if goal.is_lasting());
@@ -224,7 +229,8 @@ impl Expansion {
     }
 }
 
-/// False only where a liveness property is false. States that violate another property are never expanded.
+/// True if the liveness goal holds in `world`. Always true for a safety property, because states that violate
+/// one are never expanded.
 fn is_good(world: &World, futures: &Futures) -> bool {
     match &futures.failure {
         Failure::Liveness { goal, .. } => goal.is_met(world, 0),
@@ -236,7 +242,8 @@ fn keeps_time(world: &World) -> bool {
     world.config().design().is_some_and(|it| it.reads_clock || it.has_ordered_timers)
 }
 
-/// The part of the time that a design can notice.
+/// A hash of what a model can observe of time: the remaining time of its timers if it depends on time, and
+/// the current time if it reads the clock.
 fn time_key(world: &World) -> u64 {
     let (now_ms, timers) = (world.now_ms(), world.due_times().filter(|_| keeps_time(world)));
     let remaining = Vec::from_iter(timers.map(|(_, due_ms)| due_ms.saturating_sub(now_ms)));
@@ -257,7 +264,7 @@ fn events(world: &World, futures: &Futures, work: &mut u64) -> Vec<Event> {
             events.extend(world.fate(envelope).map(|kind| event(kind, key, now_ms)));
         }
     }
-    // Each action is tried at each node.
+    // Charge for finding the enabled actions, which tries each action at each node.
     *work +=
         COPY_WORK * u64::from(config.nodes) * config.design().map_or(0, |it| it.actions as u64);
     let actions = match futures.failure.is_liveness() {

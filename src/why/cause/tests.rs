@@ -1,13 +1,14 @@
-//! The cause that Why names in designs without rules: its step, line and values, and the claim to be exact.
+//! Tests the cause reported for Python models that have no rules to switch off: its step, source line and
+//! values, and whether it is claimed to be exact.
 
 use super::Cause;
 use crate::explore::{self, Progress};
 use crate::scenario::{Scenario, text};
-use crate::testing::analyses::{analysed, given, written};
+use crate::testing::analyses::{analysed, given, python};
 use crate::testing::templates::generate;
 use crate::why::{Analysis, picture};
 
-/// The next leader proposes without waiting for the rows of the others.
+/// A model with a bug: the next leader proposes without waiting for the state of the other nodes.
 const VIEW_CHANGE: &str = "cluster(nodes=3, ordered='stream', may_crash=[0], restarts=False)
 budget(crashes=1)
 memory(leader=0, trim=None, rows={}, proposed=False, acted=None)
@@ -42,7 +43,7 @@ def action_act():
 def always_one_trim():
     return len(ghost.acted) <= 1\n";
 
-/// An expired tombstone is news to every node, and is passed on for ever.
+/// A model with a bug: every node treats an expired tombstone as new, and so passes it on for ever.
 const TOMBSTONE: &str = "cluster(nodes=3, symmetric=True)
 budget(waits=1)
 KEEP = 300_000
@@ -61,7 +62,7 @@ def on_Left(sender, at):
 def eventually_always_quiet(messages):
     return not messages\n";
 
-/// The broker acknowledges a repeated message that the store may not have yet.
+/// A model with a bug: the broker acknowledges a repeated message that the store may not have yet.
 const BROKER: &str = "PRODUCER, BROKER, STORE = 0, 1, 2
 cluster(nodes=['producer', 'broker', 'store'], ordered='stream')
 budget(timers=2)
@@ -96,12 +97,13 @@ def on_Ack(sender, seq):
 def always_acked_is_stored(everyone):
     return all(s in everyone[STORE].log for s in range(1, everyone[PRODUCER].acked + 1))\n";
 
-/// The counterexample that a search finds.
+/// Searches the model `source`, and returns its counterexample as a scenario, if there is one.
 fn found(source: &str) -> Option<Scenario> {
-    let mut search = explore::open(&written("", source), "").unwrap();
+    let mut search = explore::open(&python("", source), "").unwrap();
     while search.advance(1000) == Progress::Running {}
-    let story = explore::tell(search.scenario(), &search.run().unwrap()?).unwrap();
-    Some(text::parse(&story.text).unwrap())
+    let counterexample =
+        explore::counterexample_of(search.scenario(), &search.run().unwrap()?).unwrap();
+    Some(text::parse(&counterexample.text).unwrap())
 }
 
 fn explained(source: &str) -> (Analysis, Cause) {
@@ -110,7 +112,7 @@ fn explained(source: &str) -> (Analysis, Cause) {
     (analysis, cause)
 }
 
-/// The handler, and the text of the line to read.
+/// The name of the blamed handler, and the text of the blamed source line.
 fn line(cause: &Cause) -> (&str, &str) {
     let code = cause.code.as_ref().unwrap();
     let (number, text) = code.lines.last().unwrap();
@@ -250,14 +252,14 @@ def action_count(): my.count += 1
 def action_toss():\n  if my.count == 0 and not my.is_bad: my.is_bad = True
 def always_sound(nodes): return not (nodes[0].is_bad and nodes[0].count == 3)\n";
     let steps = format!("pace by-hand\naction n1 toss\n{}", "action n1 count\n".repeat(3));
-    let analysis = analysed(&written(&steps, source), 1);
+    let analysis = analysed(&python(&steps, source), 1);
     let cause = analysis.report().runs.remove(0).cause.unwrap();
     assert_eq!((cause.step, cause.unavoidable_from, cause.is_exact), (Some(1), Some(1), false));
     assert!(cause.notes.last().unwrap().as_str().ends_with("This is a sample, not a proof."));
     assert!(given(&analysis).summary.as_str().starts_with("The main suspect is step 1, "));
 }
 
-/// Three messages race, and each changes a number in its own way.
+/// A template for models in which three messages race, and each changes a number in a different way.
 const RACES: &str = "cluster(nodes=2, ordered=<<False|False|True>>)\nbudget(crashes=0)
 memory(x=0, seen=0)
 def on_start():\n  if me == 0:\n    send(1, A())\n    send(1, B())\n  else:\n    send(1, C())

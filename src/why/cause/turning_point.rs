@@ -1,8 +1,9 @@
-//! The step after which a run can no longer avoid its violation.
+//! Finds the *turning point*: the step after which a run cannot avoid its violation.
 //!
-//! The scan goes backwards from the violation, until it meets a world that escapes. If it ends at a fault,
-//! it goes on with that fault moved to ever earlier steps, and so finds the step that left the run open to
-//! the fault: an acknowledgement before the write to disk, or a message that nobody will send again.
+//! The scan goes backwards from the violation, until it meets a state from which the violation is avoidable.
+//! If it ends at a fault, it goes on with that fault moved to ever earlier steps. That finds the step which
+//! left the run vulnerable to the fault, such as an acknowledgement before the write to disk, or a message
+//! that nobody will send again.
 
 use stdx::stable_hash::hash_of;
 
@@ -14,24 +15,28 @@ use crate::why::futures::Futures;
 use crate::why::script::{is_choice, kind_at};
 use crate::world::World;
 
-/// A sampled world counts as doomed if this many futures all fail.
+/// When sampling, the violation counts as unavoidable from a state if this many random continuations all
+/// fail.
 const FUTURES: u32 = 40;
-/// The sample size once the scan has spent `SAMPLING_WORK`, so that a costly run still gets its headline.
+/// The number of random continuations per state once the scan has used `SAMPLING_WORK` work units, so that a
+/// costly run still gets an answer.
 const FUTURES_MIN: u32 = 6;
 const SAMPLING_WORK: u64 = 20_000_000;
-/// The scan takes so many single steps, and then doubles its stride.
+/// The backward scan moves one step at a time for about this many probes, and then doubles its stride each
+/// time.
 const SINGLE_STEPS: u64 = 32;
 
-/// The basis of a verdict.
+/// The evidence for the claim that a violation was unavoidable.
 #[derive(Clone, Copy)]
 pub(super) enum Evidence {
-    /// The number of doomed states.
+    /// The state graph was explored, and the violation is unavoidable from this many of its states.
     Exact(usize),
-    /// The fewest futures of a doomed world.
+    /// The smallest number of random continuations on which a state was judged unable to avoid the violation.
     Sampled(u32),
 }
 
-/// Decides whether worlds are doomed: from the state graph while that is small, and else by sampling.
+/// Decides whether the violation is unavoidable from a state: by exploring the state graph while that is
+/// small enough, and otherwise by sampling random continuations.
 pub(super) struct Oracle {
     graph: Option<StateGraph>,
     seed: u32,
@@ -45,7 +50,8 @@ impl Oracle {
         exact.unwrap_or(Evidence::Sampled(self.fewest_futures))
     }
 
-    /// `None` if the graph cannot tell. A sample ends with its first escape, so most worlds cost little.
+    /// Whether the violation is unavoidable from `world`; `None` if the state graph cannot decide. Sampling
+    /// stops at the first continuation that avoids the violation, so most states cost little.
     pub fn is_doomed(&mut self, world: &World, futures: &Futures) -> Option<bool> {
         if let Some(graph) = &mut self.graph {
             let before = graph.work;
@@ -66,17 +72,18 @@ impl Oracle {
     }
 }
 
-/// A scan under way.
+/// The incremental backward search for the step after which the violation is unavoidable.
 pub(in crate::why) struct TurningPoint {
     pub(super) oracle: Oracle,
-    /// The earliest step after which the run is known to be doomed.
+    /// The earliest step after which the violation is known to be unavoidable.
     pub step: u64,
-    /// The latest step after which it is known to escape.
+    /// The latest step after which the violation is known to be avoidable; `None` until one is found.
     escaping: Option<u64>,
     probes: u64,
-    /// The fault at which the scan ended first. From then on, the faults up to this step are moved.
+    /// The step of the fault at which the first scan ended, if it ended at one. The second scan injects the
+    /// faults up to this step into each earlier state that it examines.
     pub fault: Option<u64>,
-    /// True if the run would have escaped, had all the moved faults come just before `step`.
+    /// True if the violation would have been avoidable, had all the moved faults come just before `step`.
     pub escapes_earlier_faults: bool,
 }
 
@@ -95,7 +102,7 @@ impl TurningPoint {
         }
     }
 
-    /// Examines one world. False once the step is known.
+    /// Examines one more state of the run. Returns false once `step` is final.
     pub fn advance(&mut self, timeline: &Timeline, futures: &Futures) -> bool {
         let probe = match self.escaping {
             _ if self.step == 0 => return false,
@@ -112,13 +119,13 @@ impl TurningPoint {
         let later = probe + 1..=self.fault.unwrap_or(0);
         let mut has_all = self.fault.is_some();
         for step in later.filter(|step| is_movable(timeline, *step)) {
-            // A message that has not been sent yet cannot be lost.
+            // A fault may be impossible this early, such as the loss of a message that has not been sent yet.
             has_all &= world.apply(&kind_at(timeline, step).clone().at(0)).is_ok();
         }
         match self.oracle.is_doomed(&world, futures) {
             Some(true) => self.step = probe,
             Some(false) => (self.escaping, self.escapes_earlier_faults) = (Some(probe), has_all),
-            // Sampled futures follow other rules than the graph, so the scan starts again.
+            // The state graph cannot decide. Sampling allows different continuations, so start over.
             None => {
                 *self = TurningPoint::new(timeline, futures, self.oracle.seed)
                     .sampling(self.oracle.work);
@@ -137,8 +144,9 @@ impl TurningPoint {
     }
 }
 
-/// True for a fault that takes something away, for its repair, and for the outcomes that a restart chooses.
-/// A clock or a duplicate adds something instead, which only later code can mishandle.
+/// True if the scan may move this step to an earlier point: a fault such as a crash or a loss, its repair, or
+/// a choice that belongs to one. Clock faults, duplicates and Byzantine nodes are not moved, since only later
+/// code can mishandle them.
 fn is_movable(timeline: &Timeline, step: u64) -> bool {
     let step = (step..).find(|step| !is_choice(timeline, *step)).unwrap_or(step);
     match kind_at(timeline, step) {

@@ -2,9 +2,9 @@
 
 use crate::why::report::{Events, Message, RunReport};
 
-/// A step is drawn with its message and label if it has this many pixels.
+/// A step is drawn with its message and label if it is at least this many pixels wide.
 const DETAIL_WIDTH: i32 = 3;
-/// Narrower steps share one mark for so many pixels.
+/// Steps that are too narrow to draw one by one share one mark for every this many pixels.
 pub(super) const BUCKET: i32 = 4;
 
 /// The index in `events.steps` of a message's arrival, if that is in the causal past.
@@ -14,9 +14,10 @@ pub(super) fn causal_arrival(events: &Events, message: &Message) -> Option<usize
 }
 
 pub(super) struct Axis {
-    /// The position of each step, from step 0 on.
+    /// The x coordinate of each step in pixels, from step 0 on.
     xs: Vec<i32>,
-    /// The violation, the suspect, the missing rules and the jumps, in this order.
+    /// The steps to emphasise, in this order: the violation, the blamed step, the steps of switched-off
+    /// rules, and the steps that raise the chance of failure.
     pub key_steps: Vec<u32>,
     /// True if most steps are too narrow to be drawn one by one.
     pub is_dense: bool,
@@ -39,7 +40,7 @@ impl Axis {
         let is_dense = length as i32 > (right - left) / DETAIL_WIDTH;
         let mut weights = vec![2u64; length];
         if is_dense {
-            // A third of the axis goes to the key steps and the causes just before them.
+            // A third of the axis goes to the key steps and the steps of the causal past just before them.
             let each = ((right - left) as usize / 60 / key_steps.len().max(1)).clamp(1, 8);
             let extra = (length / (each * key_steps.len()).max(1)) as u64;
             for step in &key_steps {
@@ -95,7 +96,7 @@ impl Axis {
         !self.is_folded[step as usize - 1]
     }
 
-    /// The steps that get a number on the axis.
+    /// The evenly spaced steps whose numbers are printed on the axis, such as 5, 10 and 15.
     pub fn round_steps(&self) -> impl Iterator<Item = u32> {
         let most = if self.is_dense { 10 } else { 30 };
         let mut intervals = (0..9).flat_map(|power| [1, 5].map(|digit| digit * 10u32.pow(power)));
@@ -106,8 +107,7 @@ impl Axis {
             .filter(|step| self.is_shown(*step))
     }
 
-    /// The steps that a pointer can tell apart.
-    #[cfg(any(test, target_arch = "wasm32"))]
+    /// The steps that are far enough apart on the axis for the user to select with a mouse.
     pub fn selectable(&self) -> impl Iterator<Item = u32> {
         (1..=self.length()).filter(|step| self.is_shown(*step)).filter(|step| {
             self.is_detailed(*step) || self.x(*step) / BUCKET != self.x(step - 1) / BUCKET

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use consistency::report::escaped;
 
-/// A colour: its variable in the page's palette, and its value in a file.
+/// A colour in CSS hexadecimal notation.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct Colour(pub &'static str);
 
@@ -28,7 +28,7 @@ const PERIODS: [Colour; 7] = [
     Colour("#f3c9e4"),
 ];
 
-/// The colour that the stage gives to a term or ballot.
+/// The colour of a term or ballot, as in the page's animation; white for 0, which means none.
 pub(super) fn period_colour(period: u64) -> Colour {
     period.checked_sub(1).map_or(PANEL, |index| PERIODS[(index % 7) as usize])
 }
@@ -88,7 +88,8 @@ impl Font {
         self.size * 4 / 3
     }
 
-    /// In hundredths of a pixel. The viewer chooses the font, so this follows DejaVu Sans, a wide one.
+    /// The estimated width of a character, in hundredths of a pixel. The viewer chooses the font, so the
+    /// estimate follows DejaVu Sans, which is a wide one.
     fn advance(self, character: char) -> i32 {
         let percent = match character {
             _ if is_wide(character) => return 102 * self.size,
@@ -108,7 +109,7 @@ impl Font {
         text.chars().fold(99, |sum: i32, next| sum.saturating_add(self.advance(next))) / 100
     }
 
-    /// The length in bytes of the longest prefix that fits.
+    /// The length in bytes of the longest prefix of `text` that fits into `width` pixels.
     fn fitting(self, text: &str, width: i32) -> usize {
         let mut left = 100 * width;
         let overflow = text.char_indices().find(|(_, character)| {
@@ -148,7 +149,7 @@ impl Font {
 pub(super) struct Label {
     pub lines: Vec<String>,
     pub font: Font,
-    /// Follows the last line, bold and red.
+    /// A suffix, such as a percentage, that is drawn in bold red after the last line.
     pub value: String,
 }
 
@@ -171,7 +172,8 @@ impl Label {
         self.lines.len() as i32 * self.font.line_height()
     }
 
-    /// Its box if it is vertically centred on a point.
+    /// The label's bounding box when it is vertically centred on `(x, y)` and horizontally aligned by
+    /// `anchor`.
     pub fn bounds(&self, (x, y): Point, anchor: Anchor) -> Rect {
         let (width, height) = (self.width(), self.height());
         Rect { x: x - width * anchor as i32 / 2, y: y - height / 2, width, height }
@@ -181,7 +183,7 @@ impl Label {
 pub(super) struct Canvas {
     pub width: i32,
     shapes: String,
-    /// Apart from the shapes, so that none hides a text.
+    /// The SVG markup of the texts. It is written after the shapes, so that no shape hides a text.
     texts: String,
     taken: Vec<Rect>,
 }
@@ -233,7 +235,7 @@ impl Canvas {
         self.stroke(&format!("M{x} {y}l{side} {side}m0 -{side}l-{side} {side}"), colour, width);
     }
 
-    /// A label in a rounded box.
+    /// Draws a label in a box with rounded corners.
     pub fn pill(&mut self, label: &Label, rect: Rect, fill: Colour) {
         let Rect { x, y, width, height } = rect;
         let (paint, edge) = (fill.0, label.font.colour.0);
@@ -244,7 +246,7 @@ impl Canvas {
         self.write(label, (x + width / 2, y + height / 2), Anchor::Middle, None);
     }
 
-    /// Writes a label, with a halo if lines may cross it.
+    /// Draws a label. `halo` is the colour of an outline that keeps the text readable where lines cross it.
     pub fn write(&mut self, label: &Label, at: Point, anchor: Anchor, halo: Option<Colour>) {
         let (bounds, Font { size, is_bold, colour }) = (label.bounds(at, anchor), label.font);
         self.reserve(bounds);
@@ -269,7 +271,7 @@ impl Canvas {
         }
     }
 
-    /// Writes a label at the first of these places that is free; false if none is.
+    /// Draws a label at the first of `places` where it overlaps nothing. Returns false if there is none.
     pub fn place(&mut self, label: &Label, places: &[(Point, Anchor)]) -> bool {
         let free = places.iter().find(|(at, anchor)| self.is_free(label.bounds(*at, *anchor)));
         if let Some((at, anchor)) = free {
@@ -278,7 +280,7 @@ impl Canvas {
         free.is_some()
     }
 
-    /// Writes a label from its top left corner, and returns its bottom.
+    /// Draws a label with its top left corner at `(x, top)`, and returns the y coordinate of its bottom.
     pub fn paragraph(&mut self, label: &Label, (x, top): Point) -> i32 {
         self.write(label, (x, top + label.height() / 2), Anchor::Start, None);
         top + label.height()

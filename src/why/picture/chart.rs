@@ -1,4 +1,5 @@
-//! The upper half: the share of failing futures with its jumps, the distances, and the step numbers.
+//! The upper half of the picture: the chance of failure at each step with its largest rises, the number of
+//! steps left to the violation, and the step numbers.
 
 use stdx::phrase;
 
@@ -8,13 +9,13 @@ use crate::why::report::Jump;
 
 pub(super) struct Chart<'a> {
     pub scene: &'a Scene<'a>,
-    /// The positions of 100 % and 0 %.
+    /// The y coordinates of 100 % (`top`) and 0 % (`bottom`), in pixels.
     pub top: i32,
     pub bottom: i32,
 }
 
 impl Chart<'_> {
-    /// Returns notes for what found no room.
+    /// Draws the chart. Labels that did not fit are returned as notes to print below the picture.
     pub fn draw(&self, canvas: &mut Canvas) -> Vec<Note> {
         let Scene { run, .. } = self.scene;
         self.curve(canvas);
@@ -82,7 +83,8 @@ impl Chart<'_> {
         axis.round_steps().for_each(|step| number(step, font));
     }
 
-    /// Exact distances are filled dots, and upper bounds hollow ones. Their scale ends at the largest.
+    /// Plots the number of steps left to the violation, scaled to the largest. Exact values are filled dots,
+    /// and upper bounds are hollow.
     fn distances(&self, canvas: &mut Canvas) {
         let Scene { run, axis, size, .. } = self.scene;
         let largest = run.distances.iter().map(|distance| distance.steps).fold(1, u32::max) as i32;
@@ -119,7 +121,8 @@ impl Chart<'_> {
         fits
     }
 
-    /// Names a jump beside its dot. If there is no room, writes only its share and returns false.
+    /// Labels a rise in the chance of failure with its step's description. If there is no room, writes only
+    /// the percentage and returns false.
     fn jump_label(&self, canvas: &mut Canvas, jump: &Jump) -> bool {
         let Scene { axis, left, size, .. } = self.scene;
         let (x, y) = (axis.x(jump.step), self.y(jump.after));

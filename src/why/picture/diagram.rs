@@ -12,25 +12,27 @@ use super::lanes::{name_and_role, visible_lanes};
 use crate::why::report::{Distance, Events, Message, RunReport};
 use crate::why::{Cause, Code, Remedy};
 
-/// The answer, the causal past in lanes, and the share of failing futures on the same axis. All texts but
-/// those of `columns` are translated.
+/// The explanation of a violation for the page to draw: the headline, the causal past as a space-time
+/// diagram, and the chance of failure on the same axis. All texts but those of `columns` are already
+/// translated.
 #[derive(Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct WhyDiagram {
+pub struct WhyDiagram {
     headline: String,
-    /// The names of the rule and of the decisive step, as the headline has them.
+    /// The parts of the headline that name the missing rule and the blamed step.
     keywords: Vec<String>,
     pub(super) decisive_step: Option<u32>,
-    /// The fault or delay that the decisive step mishandles.
+    /// The step of the fault or delay that the blamed step mishandles.
     occasion: Option<u32>,
-    /// The step from which to look for the closest escape.
+    /// The step from which to look for the most similar run that avoids the violation.
     escape_step: u32,
-    /// The other steps whose code may be at fault: those of a race, and the turning point.
+    /// Other steps whose code may be at fault: those of a race, and the one that made the violation
+    /// unavoidable.
     suspects: Vec<u32>,
     code: Option<Code>,
     notes: Vec<String>,
-    /// The step of the curve's largest jump.
+    /// The step at which the chance of failure rises by the largest factor.
     turning_step: Option<u32>,
     remedy: Option<Remedy>,
     /// Why the property is false.
@@ -42,13 +44,14 @@ pub(crate) struct WhyDiagram {
     axis_length: i32,
     steps: u32,
     /// The steps that can be selected, each with its position and its description, which the page translates.
-    #[cfg_attr(test, ts(as = "Vec<(u32, i32, stdx::Untranslated)>"))]
+    #[cfg_attr(feature = "typescript", ts(as = "Vec<(u32, i32, stdx::Untranslated)>"))]
     columns: Vec<(u32, i32, Phrase)>,
-    /// The numbered steps, the most important first, each with its position and whether it is decisive.
+    /// The steps whose numbers are printed on the axis, the most important first, as (step, position, whether
+    /// to emphasise it).
     numbers: Vec<(u32, i32, bool)>,
-    /// Positions with their share in per cent.
+    /// The points of the chart, as (position on the axis, chance of failure in per cent).
     curve: Vec<(i32, u32)>,
-    /// Steps with their position and the share after the jump.
+    /// The significant rises of the chart, as (step, position, chance of failure afterwards in per cent).
     jumps: Vec<(u32, i32, u32)>,
     no_escape: Option<CurveLabel>,
     distances: Vec<(i32, Distance)>,
@@ -57,22 +60,22 @@ pub(crate) struct WhyDiagram {
     pub(super) ticks: Vec<Tick>,
     arrows: Vec<Arrow>,
     violation: Callout,
-    /// The mark of the decisive step.
+    /// The label that points at the blamed step; `None` if no visible step is blamed.
     cause: Option<Callout>,
     method: String,
 }
 
 #[derive(Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 struct CurveLabel {
     at: i32,
     text: String,
 }
 
-/// `stops` are the intervals in which a node is crashed or paused, and `epochs` the intervals of its terms,
-/// ballots or views.
+/// The row of one node or client in the diagram. `stops` are the intervals of the axis in which the node is
+/// crashed or paused, and `epochs` are the intervals of its terms, ballots or views.
 #[derive(Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Lane {
     name: String,
@@ -82,10 +85,10 @@ pub(super) struct Lane {
     pub epochs: Vec<(i32, i32, u64)>,
 }
 
-/// A step with a mark of its own. Causes of the violation and decisive steps are relevant; of the other
-/// steps, only faults are shown.
+/// A step that is drawn individually. It is *relevant* if it is in the causal past or is one of the axis's
+/// key steps. Of the other steps, only faults are drawn.
 #[derive(Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Event {
     pub step: u32,
@@ -97,9 +100,9 @@ pub(super) struct Event {
     is_decisive: bool,
 }
 
-/// Neighbouring steps that share one mark.
+/// One mark that stands for several neighbouring steps, which are too close together to draw individually.
 #[derive(Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Tick {
     at: i32,
@@ -110,7 +113,7 @@ pub(super) struct Tick {
 
 /// A message that arrives or is lost at `step`. `spacing` is the distance of that step from the previous one.
 #[derive(Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 struct Arrow {
     from: usize,
@@ -127,7 +130,7 @@ struct Arrow {
 }
 
 #[derive(Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 struct Callout {
     at: i32,
     lane: Option<usize>,
@@ -135,7 +138,7 @@ struct Callout {
 }
 
 impl WhyDiagram {
-    /// `epochs` has the term, ballot or view of the acting node after each step.
+    /// Builds the diagram of a run. `epochs` has the term, ballot or view of the acting node after each step.
     pub fn new(
         run: &RunReport,
         events: &Events,
@@ -235,7 +238,8 @@ impl Scene<'_> {
         self.lanes.iter().position(|visible| *visible == lane)
     }
 
-    /// `None` if the step is off the axis or its lane is hidden.
+    /// The index of a step's lane among the visible lanes. `Some(None)` for a step without a lane, such as a
+    /// network event; `None` if the step does not exist or its lane is hidden.
     fn lane_of(&self, step: u32) -> Option<Option<usize>> {
         match self.events.steps.get(step.wrapping_sub(1) as usize)?.lane {
             Some(lane) => self.visible_index(lane).map(Some),
@@ -283,7 +287,7 @@ impl Scene<'_> {
         let (mut events, mut ticks) = (Vec::new(), Vec::<Tick>::new());
         for step in 1..=self.axis.length() {
             let (is_fault, is_relevant) = (self.event(step).is_fault, self.is_relevant(step));
-            // A duplication has a label but no lane, and so has a wait that is the occasion.
+            // A step without a lane is still shown if it has a label, as a duplication or a blamed wait does.
             let has_label = !self.event(step).label.is_empty();
             let is_shown =
                 |lane: &Option<usize>| is_fault || is_relevant && (lane.is_some() || has_label);

@@ -1,4 +1,5 @@
-//! The lower half: a space-time diagram with the causal past of the violation in ink and the rest in grey.
+//! The lower half of the picture: a space-time diagram with the causal past of the violation in black and the
+//! rest in grey.
 
 use stdx::{Phrase, compact_sort, phrase};
 
@@ -10,11 +11,12 @@ use super::canvas::{
 };
 use crate::why::report::{Events, Message};
 
-/// More lanes than these would not be read. A note counts the others.
+/// The maximum number of lanes (rows for nodes and clients) to draw. A note says how many were left out.
 pub(super) const LANES_MAX: usize = 16;
 
-/// The lanes to draw, of which those with the latest causes have priority. A client needs one only if a reply
-/// to it is a cause; otherwise its requests are named where they arrive.
+/// The indexes of the lanes to draw. If there are too many, those that acted last in the causal past are
+/// kept. A client gets a lane only if a reply to it is in the causal past, or if it takes the last step;
+/// otherwise its requests are labelled where they arrive.
 pub(super) fn visible_lanes(events: &Events) -> Vec<usize> {
     let mut is_needed: Vec<bool> =
         (0..events.lanes.len()).map(|lane| lane < events.nodes).collect();
@@ -34,7 +36,8 @@ pub(super) fn visible_lanes(events: &Events) -> Vec<usize> {
     lanes
 }
 
-/// The name and the role of a lane. A node whose id the page replaces by a name needs no role.
+/// The display name and the role of a lane. The role is `None` if `translate` replaces the node's id by a
+/// name.
 pub(super) fn name_and_role(
     events: &Events,
     lane: usize,
@@ -47,7 +50,7 @@ pub(super) fn name_and_role(
     (name, role)
 }
 
-/// `n2 cache`, or `Cache`.
+/// The caption of a lane: an id with its role, such as `n2 cache`, or a display name, such as `Cache`.
 pub(super) fn lane_name(
     events: &Events,
     lane: usize,
@@ -75,7 +78,8 @@ impl Arrow<'_> {
         (mix(from.0, via.0, to.0), mix(from.1, via.1, to.1))
     }
 
-    /// The head is `size` pixels long, and its tip stays `gap` pixels from the event.
+    /// Draws the arrow. Its head is `size` pixels long, and the tip stays `gap` pixels from the receiving
+    /// event.
     fn draw(&self, canvas: &mut Canvas, width: i32, size: i32, gap: i32) {
         let [from, via, to] = self.points;
         let path = format!("M{} {}Q{} {} {} {}", from.0, from.1, via.0, via.1, to.0, to.1);
@@ -97,7 +101,7 @@ impl Arrow<'_> {
 
 pub(super) struct Lanes<'a> {
     pub scene: &'a Scene<'a>,
-    /// Each visible lane with its position.
+    /// The index and y coordinate of each visible lane.
     pub rows: Vec<(usize, i32)>,
     pub top: i32,
     pub bottom: i32,
@@ -146,7 +150,7 @@ impl Lanes<'_> {
         }
     }
 
-    /// The last step has the violation's text instead.
+    /// True if the step gets a text label. The last step never does, because it shows the violation's text.
     fn has_label(&self, step: u32) -> bool {
         let (axis, event) = (&self.scene.axis, self.scene.event(step));
         let is_notable = axis.key_steps.contains(&step) || event.is_cause || event.is_fault;
@@ -168,7 +172,8 @@ impl Lanes<'_> {
         self.rows.iter().find(|row| row.0 == lane).map(|row| row.1)
     }
 
-    /// Steps of the network lie above the first lane. `None` for a lane that is left out, or off the axis.
+    /// The coordinates of a step's mark. Network events lie above the first lane. `None` if the step's lane
+    /// is hidden or the step is beyond the axis.
     fn point(&self, step: u32) -> Option<Point> {
         if step > self.scene.axis.length() {
             return None;
@@ -179,7 +184,7 @@ impl Lanes<'_> {
         Some((self.scene.axis.x(step), y))
     }
 
-    /// A lane's name, and its line, which is dashed while the node is stopped.
+    /// Draws a lane's name and its horizontal line, which is dashed while the node is crashed or paused.
     fn lane(&self, canvas: &mut Canvas, lane: usize, y: i32) {
         let Scene { events, axis, margin, left, right, size, .. } = self.scene;
         let is_node = lane < events.nodes;
@@ -217,7 +222,8 @@ impl Lanes<'_> {
             if message.is_lost {
                 to.1 += 14 * (from.1 - to.1).signum();
             }
-            // A late message stays near its sender, out of the way of those that overtake it.
+            // The arrow of a late message curves along its sender's lane, clear of the messages that overtake
+            // it.
             let via = match to.0 - from.0 {
                 _ if from.1 == to.1 => ((from.0 + to.0) / 2, from.1 + 26),
                 span if span > 260 && step - message.sent > 4 => {
@@ -235,7 +241,7 @@ impl Lanes<'_> {
         arrows.collect()
     }
 
-    /// A dot for each event and a diamond for each fault; narrow steps share ticks.
+    /// Draws a dot for each event and a diamond for each fault. Steps that are too narrow share tick marks.
     fn marks(&self, canvas: &mut Canvas) {
         let Scene { run, events, axis, .. } = self.scene;
         for at in run.missing_rules.iter().filter_map(|rule| self.point(rule.step)) {
@@ -288,7 +294,8 @@ impl Lanes<'_> {
         }
     }
 
-    /// A text that must be seen: in the right margin if its point is next to that, else near the point.
+    /// Draws an important label: in the right margin if `(x, y)` is at the end of the axis, and otherwise
+    /// above or below that point.
     fn callout(&self, canvas: &mut Canvas, text: &str, font: Font, (x, y): Point) {
         let room = canvas.width - x - 24;
         if x == self.scene.right && room > 80 {
@@ -302,7 +309,8 @@ impl Lanes<'_> {
         }
     }
 
-    /// Labels an event on the side where that hides the fewest of the points in `ink`.
+    /// Labels a step on the side where the label hides the fewest points of `ink`, which trace the dark
+    /// arrows.
     fn event_label(&self, canvas: &mut Canvas, step: u32, ink: &[Point]) {
         let (event, text) = (self.scene.event(step), self.scene.event_text(step));
         let Some((x, y)) = self.point(step) else { return };

@@ -1,11 +1,10 @@
-//! The picture of an analysis, as `why --svg` writes it: the share of failing futures above the lanes
-//! of the run, on one step axis. Its size depends on its width, not on the length of the run.
+//! Draws an analysis as `why --svg` writes it: a chart of the chance of failure above a space-time diagram of
+//! the run, on a shared axis of steps. The size of the file does not grow with the length of the run.
 
 mod axis;
 mod canvas;
 mod chart;
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) mod diagram;
+pub mod diagram;
 mod lanes;
 #[cfg(test)]
 mod tests;
@@ -18,27 +17,27 @@ use canvas::{Anchor, Canvas, Colour, Font, INK, Label, RED, SEARCH, SOFT};
 use chart::Chart;
 use lanes::{Lanes, lane_name, visible_lanes};
 
-/// A paragraph below the lanes.
+/// The text and colour of a paragraph below the space-time diagram.
 type Note = (String, Colour);
 
-/// What all parts of a picture share.
+/// The data and layout that all parts of the picture share.
 struct Scene<'a> {
     run: &'a RunReport,
     events: &'a Events,
     translate: &'a dyn Fn(&Phrase) -> String,
     axis: Axis,
-    /// The indices of the visible lanes.
+    /// The indexes into `events.lanes` of the nodes and clients that are drawn.
     lanes: &'a [usize],
     margin: i32,
-    /// The ends of the axis.
+    /// The x coordinates of the left and right ends of the step axis, in pixels.
     left: i32,
     right: i32,
-    /// The size of ordinary text.
+    /// The font size of ordinary text, in pixels.
     size: i32,
 }
 
 const WIDTH: i32 = 1280;
-/// The picture is higher if its lanes need that.
+/// The intended height of the picture in pixels. It grows if the lanes need more room.
 const HEIGHT: i32 = 760;
 
 /// The picture as an SVG file, with every text passed through `translate` before it is measured.
@@ -78,7 +77,7 @@ impl Scene<'_> {
         (self.translate)(&text.said())
     }
 
-    /// Prefixes a translated text with its step.
+    /// Prefixes an already translated text with "Step N · ".
     fn at_step(&self, step: u32, text: &str) -> String {
         format!("{} · {text}", self.say(phrase!("Step {0}", step)))
     }
@@ -87,12 +86,13 @@ impl Scene<'_> {
         &self.events.steps[step as usize - 1]
     }
 
-    /// False for a step that is greyed out. A jump is not, though a loss is in no causal past.
+    /// True if a step is drawn in full colour rather than grey: it is in the causal past, or it raises the
+    /// chance of failure. The latter covers message losses, which are in no causal past.
     fn is_lit(&self, step: u32) -> bool {
         self.event(step).is_cause || self.run.jumps.iter().any(|jump| jump.step == step)
     }
 
-    /// The effect of a step, or the request that it receives from a client without a lane.
+    /// The label of a step: its effect, or the request that it receives if the sending client has no lane.
     fn event_text(&self, step: u32) -> String {
         let Scene { events, lanes, .. } = self;
         let arrival = events.messages.iter().find(|it| it.ended == Some(step) && !it.is_lost);
@@ -130,7 +130,7 @@ impl Scene<'_> {
         self.say(phrase!("From step {0} on, no sampled future escapes.", step))
     }
 
-    /// Says what the chart shows, and returns the bottom of that.
+    /// Draws the chart's title and sample size at `top`, and returns the y coordinate below them.
     fn heading(&self, canvas: &mut Canvas, top: i32) -> i32 {
         let Scene { run, margin, size, .. } = *self;
         let room = canvas.width - 2 * margin;
@@ -148,7 +148,7 @@ impl Scene<'_> {
         bottom
     }
 
-    /// The rules that were off, the violation, the key and the method.
+    /// The paragraphs below the diagram: the switched-off rules, the violation, the legend and the method.
     fn notes(&self) -> Vec<Note> {
         let mut notes = Vec::new();
         for rule in &self.run.missing_rules {
@@ -163,7 +163,7 @@ impl Scene<'_> {
         notes
     }
 
-    /// The key to the lanes, followed by the models of the futures and of the search.
+    /// The legend `key`, followed by sentences on how the diagram was drawn and how the chart was computed.
     fn method(&self, key: Phrase) -> String {
         let mut sentences = vec![key];
         if self.axis.is_dense {
@@ -183,7 +183,8 @@ impl Scene<'_> {
         sentences.join(" ")
     }
 
-    /// Spreads the lanes between two heights, or beyond if they need more room. Clients get less than nodes.
+    /// Spaces the lanes between the y coordinates `top` and `bottom`, or further down if they need more room.
+    /// A client's lane gets less room than a node's.
     fn lanes(&self, lanes: &[usize], top: i32, bottom: i32) -> Lanes<'_> {
         let weight = |lane: &usize| if *lane < self.events.nodes { 5 } else { 2 };
         let total: i32 = lanes.iter().skip(1).map(weight).sum();

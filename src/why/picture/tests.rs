@@ -1,11 +1,12 @@
-//! Pictures of made-up runs, checked by their markup.
+//! Tests that draw synthetic runs and inspect the resulting SVG markup or diagram data.
 
 use super::canvas::Rect;
 use super::*;
 use crate::why::report::{Distance, Event, Jump, Message, MissingRule, Share};
 use crate::why::{Analysis, Options};
 
-/// A message goes round the nodes. Every third step is no cause, and the curve rises twice in the middle.
+/// A synthetic run in which a message goes round the nodes. Every third step is outside the causal past, and
+/// the chance of failure rises twice in the middle.
 fn sample(length: u32, nodes: usize, text: &str) -> (RunReport, Events) {
     let lane = |step: u32| step as usize % nodes;
     let event = |step| Event {

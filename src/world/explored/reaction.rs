@@ -406,7 +406,7 @@ mod tests {
             draw(seed, Purpose::Schedule, [round, salt, 1]) as usize % of.max(1)
         };
         let node = NodeId(pick(1, usize::from(world.config().nodes)) as u16);
-        let (offers, is_random) = (Plan::usual(world.sheet()).offers, seed.is_multiple_of(2));
+        let (offers, is_random) = (Plan::usual(world.descriptor()).offers, seed.is_multiple_of(2));
         let kind = match pick(0, 40) {
             0..6 => ActionKind::Invoke {
                 client: ClientId(pick(2, usize::from(world.config().clients)) as u8),

@@ -4,8 +4,8 @@ import { searchWorker } from "../../lib/workers.js";
 import { withModule } from "../user-modules.js";
 
 /**
- * @typedef {{view?: import("./search.js").View, story?: import("./search.js").Story | null,
- *   survey?: import("../../../src/page/types.js").Survey, grade?: "met" | "failed" | "undecided", problem?: string,
+ * @typedef {{view?: import("./search.js").View, counterexample?: import("./search.js").Counterexample | null,
+ *   survey?: import("../../../crates/web/types/types.js").Survey, grade?: "met" | "failed" | "undecided", problem?: string,
  *   isSampled?: boolean, conclusion?: import("../../../pkg/consensus_playground.js").Conclusion}} Result
  */
 
@@ -34,7 +34,7 @@ export function runJob(job, signal) {
       else
         end({
           view,
-          story: data.story,
+          counterexample: data.counterexample,
           survey: data.survey,
           grade: data.grade,
           conclusion: data.conclusion,

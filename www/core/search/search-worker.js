@@ -26,10 +26,10 @@ const SLICE_MS = 40;
 const TELL_EVERY_MS = 200;
 
 /** @typedef {import("./search.js").Caption} Caption */
-/** @typedef {import("./search.js").Story} Story */
+/** @typedef {import("./search.js").Counterexample} Counterexample */
 /**
  * @typedef {{kind: "explore", text: string, request: string} | {kind: "survey", text: string, seeds: number}
- *   | {kind: "hint", text: string, challenge: import("../../../src/page/types.js").Challenge}
+ *   | {kind: "hint", text: string, challenge: import("../../../crates/web/types/types.js").Challenge}
  *   | {kind: "why", text: string, fields: string} | {kind: "failures", text: string, fields: string}
  *   | {kind: "table", text: string, fields: string}
  *   | {kind: "grade", text: string, source: string, index: number, isGoal: boolean}} Job
@@ -124,7 +124,7 @@ async function explore({ text, isGoal }, request, memory) {
     await yieldToBrowser();
   }
   tell();
-  const story = word === "found" ? await told(explorer, text) : null;
+  const counterexample = word === "found" ? await told(explorer, text) : null;
   const grade = isGoal === undefined ? undefined : explorer.grade(isGoal);
   const why = grade === "undecided" ? await phrased(() => explorer.doubt(Boolean(isGoal))) : undefined;
   // A requirement's conclusion is not shown. It goes back to the core, which reads its texts as strings.
@@ -132,29 +132,29 @@ async function explore({ text, isGoal }, request, memory) {
   const [caveats, report] = await phrased(() => /** @type {const} */ ([explorer.caveats(), explorer.report()]));
   const hasDeadEnd = caveats.some(({ kind }) => kind === "dead-end");
   const deadEnd = hasDeadEnd ? await callCoreAsync(() => explorer.deadEndLink()) : undefined;
-  scope.postMessage({ kind: "done", story, grade, why, conclusion, caveats, report, deadEnd });
+  scope.postMessage({ kind: "done", counterexample, grade, why, conclusion, caveats, report, deadEnd });
 }
 
 /**
  * The run to what was found, with its transcript and reasons where they can be had.
- * @param {{story(language: string, title: string, note: string): Story | null}} explorer
+ * @param {{counterexample(language: string, title: string, note: string): Counterexample | null}} explorer
  * @param {string} text the scenario that was searched
- * @returns {Promise<Story | null>}
+ * @returns {Promise<Counterexample | null>}
  */
 async function told(explorer, text) {
   const { language, title, note } = await captioned;
-  const story = await phrased(() => explorer.story(language, title, note));
-  if (!story) return null;
-  const transcript = await callCoreAsync(() => transcriptOf(story.text)).catch(() => undefined);
-  const reasons = await callCoreAsync(() => reasonsOf(text, story.text, story.lines.length)).catch(() => undefined);
-  const sentences = await callCoreAsync(() => sentencesAt(story.text, reasons ?? [])).catch(() => undefined);
-  return { ...story, transcript, reasons, sentences };
+  const counterexample = await phrased(() => explorer.counterexample(language, title, note));
+  if (!counterexample) return null;
+  const transcript = await callCoreAsync(() => transcriptOf(counterexample.text)).catch(() => undefined);
+  const reasons = await callCoreAsync(() => reasonsOf(text, counterexample.text, counterexample.lines.length)).catch(() => undefined);
+  const sentences = await callCoreAsync(() => sentencesAt(counterexample.text, reasons ?? [])).catch(() => undefined);
+  return { ...counterexample, transcript, reasons, sentences };
 }
 
 /** The sentences of some steps of a scenario. @param {string} text @param {{at: number}[]} steps */
 function sentencesAt(text, steps) {
   if (steps.length === 0) return [];
-  /** @typedef {import("../../../src/page/sentence.js").StepSentence} StepSentence */
+  /** @typedef {import("../../../crates/web/types/sentence.js").StepSentence} StepSentence */
   const run = /** @type {Playground & {sentence(index: number): StepSentence | null}} */ (Playground.fromText(text));
   try {
     return steps.map(({ at }) => inPhrases(Playground, () => run.sentence(at))?.text ?? "");

@@ -4,21 +4,21 @@
 import { searchWorker } from "../../lib/workers.js";
 import { withModule } from "../user-modules.js";
 
-/** @typedef {import("../../../src/page/types.js").SearchPlan} Plan */
-/** @typedef {import("../../../src/page/types.js").SearchForm} Form */
+/** @typedef {import("../../../crates/web/types/types.js").SearchPlan} Plan */
+/** @typedef {import("../../../crates/web/types/types.js").SearchForm} Form */
 /**
- * @typedef {{sheet: import("../types.js").Sheet, title: import("../types.js").Words, index: number}} From where a search begins: the
+ * @typedef {{descriptor: import("../types.js").Descriptor, title: import("../types.js").Words, index: number}} From where a search begins: the
  *   protocol, the scenario and the moment
- * @typedef {import("../../../src/page/types.js").ExplorationView} View
- * @typedef {import("../../../src/page/types.js").Story & {transcript?: string,
+ * @typedef {import("../../../crates/web/types/types.js").ExplorationView} View
+ * @typedef {import("../../../crates/web/types/types.js").Counterexample & {transcript?: string,
  *   sentences?: import("../../i18n/phrase.js").Phrase[],
- *   reasons?: import("../../../src/page/types.js").StepReason[]}} Story
+ *   reasons?: import("../../../crates/web/types/types.js").StepReason[]}} Counterexample
  * @typedef {{language: string, title: string, note: string}} Caption the words under which a run is sent to others
  * @typedef {"waiting"|"running"|"exhausted"|"covered"|"limited"|"found"|"stopped"|"died"} LevelState
  * @typedef {Plan["levels"][number] & {state: LevelState, view: View | null, searchedMs: number, lane: number, memoryBytes: number, worker: Worker | null,
- *   why: string, deadEnd?: string, caveats: import("../../../src/page/types.js").Caveat[],
+ *   why: string, deadEnd?: string, caveats: import("../../../crates/web/types/types.js").Caveat[],
  *   conclusion?: import("../../../pkg/consensus_playground.js").Conclusion,
- *   report?: import("../../../src/page/types.js").SearchReport | null}} Level lane: several budgets are searched beside each other, a worker each
+ *   report?: import("../../../crates/web/types/types.js").SearchReport | null}} Level lane: several budgets are searched beside each other, a worker each
  * @typedef {{text: string, form: Form, plan: Plan, from: From}} Request
  * @typedef {"running"|"paused"|"found"|"exhausted"|"limited"|"stopped"|"died"|"refused"} SearchState
  */
@@ -31,8 +31,8 @@ export class Search {
   onChange = () => {};
   /** @type {SearchState} */
   state = "running";
-  /** @type {Story | null} */
-  story = null;
+  /** @type {Counterexample | null} */
+  counterexample = null;
   /** @type {Level | null} where something was found */
   found = null;
   /** True if a random choice had too many outcomes to try them all. */
@@ -220,18 +220,18 @@ export class Search {
       const { conclusion, caveats, report, deadEnd } = data;
       Object.assign(level, { conclusion, caveats, report, deadEnd });
       this.isRandomised ||= Boolean(data.report?.isSampled);
-      this.#finish(level, data.story);
+      this.#finish(level, data.counterexample);
     }
   }
 
-  /** @param {Level} level @param {Story | null} story */
-  #finish(level, story) {
+  /** @param {Level} level @param {Counterexample | null} counterexample */
+  #finish(level, counterexample) {
     const word = level.view?.progress;
-    if (story && level.view) {
+    if (counterexample && level.view) {
       this.#close(level, "found");
       for (const other of this.levels)
         if (other.state === "running" || other.state === "waiting") this.#close(other, "stopped");
-      Object.assign(this, { story, found: level });
+      Object.assign(this, { counterexample, found: level });
       this.#end("found");
       return;
     }

@@ -7,8 +7,8 @@ import { STAGE, TEXT } from "../sizes.js";
 import { canSeatClients, clientColumn, clientRows } from "./clients.js";
 
 /**
- * @import { Callout, Part, Picture } from "../../../src/page/picture.js"
- * @import { Frame, NextAction, Playground, Selection, Sheet } from "../../core/types.js"
+ * @import { Callout, Part, Picture } from "../../../crates/web/types/picture.js"
+ * @import { Frame, NextAction, Playground, Selection, Descriptor } from "../../core/types.js"
  * @import { Point, Rect } from "../geometry.js"
  * @import { Target } from "../scene.js"
  * @import { ClientBox } from "./clients.js"
@@ -18,7 +18,7 @@ import { canSeatClients, clientColumn, clientRows } from "./clients.js";
  * @typedef {object} Input one step, and the reader's focus
  * @property {Frame} frame
  * @property {Picture} figure in the chosen view
- * @property {Pick<Sheet, "title" | "period" | "letter" | "operations" | "timers" | "names">} sheet
+ * @property {Pick<Descriptor, "title" | "period" | "letter" | "operations" | "timers" | "names">} descriptor
  * @property {import("../../locale/keys.js").Translate} t
  * @property {string} language
  * @property {(id: number) => {short: string, period: number} | null | undefined} labelOf the default label of a message
@@ -152,7 +152,8 @@ export function createContext(space, placement) {
 export const boxOf = ({ tiles, clients }, port) => (port >= CLIENT_BASE ? clients[port - CLIENT_BASE] : tiles[port]);
 
 /**
- * The port that stands for an endpoint as a whole. For a node, that is its first role in use, since others are not drawn.
+ * The port that stands for an endpoint as a whole. For a node, that is its first role in use, since others are not
+ * drawn.
  * @type {(context: Pick<Context, "figure" | "tiles">, endpoint: number) => number}
  */
 export const homePort = ({ figure, tiles }, endpoint) =>

@@ -14,7 +14,7 @@ import { createContext, partOf } from "./context.js";
 import { tierRouter } from "./tier-routes.js";
 
 /**
- * @import { Tile } from "../../../src/page/picture.js"
+ * @import { Tile } from "../../../crates/web/types/picture.js"
  * @import { Rect } from "../geometry.js"
  * @import { Context, Space, TileBox } from "./context.js"
  * @typedef {{name: string, tiles: Tile[]}} Tier

@@ -3,7 +3,7 @@
 import { NOTE } from "../sizes.js";
 
 /**
- * @import { Callout } from "../../../src/page/picture.js"
+ * @import { Callout } from "../../../crates/web/types/picture.js"
  * @import { Point, Rect } from "../geometry.js"
  * @import { LabelStyle } from "../label-box.js"
  * @import { Context } from "../layouts/context.js"

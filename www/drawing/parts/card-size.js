@@ -4,7 +4,7 @@ import { sum } from "../geometry.js";
 import { CARD } from "../sizes.js";
 
 /**
- * @import { Part, Tile } from "../../../src/page/picture.js"
+ * @import { Part, Tile } from "../../../crates/web/types/picture.js"
  * @typedef {{em: number, lines: number, isFlat?: boolean}} CardSize `lines` is the number of lines for parts; at -1 the
  *   status is dropped too. A flat card has its status beside its name.
  */

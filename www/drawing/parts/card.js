@@ -10,7 +10,7 @@ import { addLog } from "./log.js";
 import { addTally } from "./tally.js";
 
 /**
- * @import { Part, Tile } from "../../../src/page/picture.js"
+ * @import { Part, Tile } from "../../../crates/web/types/picture.js"
  * @import { Rect } from "../geometry.js"
  * @import { Context, TileBox } from "../layouts/context.js"
  */

@@ -5,7 +5,7 @@ import { periodColour } from "../scene.js";
 import { CELL, DASH } from "../sizes.js";
 
 /**
- * @import { CellState, Outcome } from "../../../src/page/picture.js"
+ * @import { CellState, Outcome } from "../../../crates/web/types/picture.js"
  * @import { Colour, SceneBuilder, Style } from "../scene.js"
  * @typedef {{colour: number, state: CellState, outcome?: Outcome | null}} Cell
  */

@@ -51,11 +51,11 @@ export function addDisc({ scene, frame, figure, clients, small }, client, isIdle
 }
 
 /** @param {Context} context @param {number} client @returns {Texts} */
-export function textsOf({ frame, figure, sheet, isInteractive, t }, client) {
+export function textsOf({ frame, figure, descriptor, isInteractive, t }, client) {
   const { open, last } = frame.clients[client];
   const operation = open ?? last;
   if (!operation) {
-    const invites = isInteractive && sheet.operations.length > 0;
+    const invites = isInteractive && descriptor.operations.length > 0;
     return { request: [t("stage.client"), ""], answer: invites ? [t("stage.ask"), ""] : [], colour: "soft" };
   }
   const { request: own = [], warning = "" } = figure.clients[client] ?? {};

@@ -8,7 +8,7 @@ import { LAYER } from "../scene.js";
 import { CARD, DASH, NOTE } from "../sizes.js";
 
 /**
- * @import { Link } from "../../../src/page/picture.js"
+ * @import { Link } from "../../../crates/web/types/picture.js"
  * @import { Context } from "../layouts/context.js"
  */
 

@@ -4,7 +4,7 @@
 import { flightsAt } from "../flights.js";
 
 /**
- * @import { Trace } from "../../../src/page/picture.js"
+ * @import { Trace } from "../../../crates/web/types/picture.js"
  * @import { Flight } from "../flights.js"
  * @import { Input, Space } from "../layouts/context.js"
  */

@@ -10,7 +10,7 @@ import { nameForms } from "../node-name.js";
 import { addCrown, addTimer, nextTimer } from "./symbols.js";
 
 /**
- * @import { Tally, Tile } from "../../../src/page/picture.js"
+ * @import { Tally, Tile } from "../../../crates/web/types/picture.js"
  * @import { Rect } from "../geometry.js"
  * @import { Context } from "../layouts/context.js"
  * @import { Colour } from "../scene.js"
@@ -19,7 +19,7 @@ import { addCrown, addTimer, nextTimer } from "./symbols.js";
  * @property {boolean} [isFlat] the status stands beside the name
  * @property {Tally} [tally] shown as a count beside the status
  * @property {boolean} [hasColourKey] the name has the tile's colour behind it, as a legend
- * @property {import("../../../src/page/picture.js").Outcome | null} [outcome] colours the chip
+ * @property {import("../../../crates/web/types/picture.js").Outcome | null} [outcome] colours the chip
  * @property {boolean} [hidesTimer] a timer shows only when it fires next
  *
  * @typedef {{left: number, right: number, y: number}} Line the free part of a line, which fills up from both ends
@@ -116,9 +116,9 @@ function addIcons({ scene, em }, { tile, node, colour, isInverted, emblem }, lin
   if (node.clockRate !== NORMAL_CLOCK_RATE) add("clock");
 }
 
-/** The alternatives for a period, such as "term 3" and "T3". @type {(context: Pick<Context, "sheet">, period: number) => string[]} */
-export const periodTexts = ({ sheet }, period) =>
-  sheet.period ? [`${sheet.period} ${period}`, `${(sheet.letter ?? sheet.period[0]).toUpperCase()}${period}`] : [];
+/** The alternatives for a period, such as "term 3" and "T3". @type {(context: Pick<Context, "descriptor">, period: number) => string[]} */
+export const periodTexts = ({ descriptor }, period) =>
+  descriptor.period ? [`${descriptor.period} ${period}`, `${(descriptor.letter ?? descriptor.period[0]).toUpperCase()}${period}`] : [];
 
 /** @type {(context: Context, header: Header, line: Line, hasOwnLine: boolean) => void} */
 function addChip(context, { tile: { chip }, isFlat, outcome }, line, hasOwnLine) {

@@ -7,7 +7,7 @@ export async function loadParts() {
   lazyParts = (await import("./lazy-parts.js")).default;
 }
 
-/** @param {import("../../../src/page/picture.js").Picture} figure @param {number[][]} cuts */
+/** @param {import("../../../crates/web/types/picture.js").Picture} figure @param {number[][]} cuts */
 export const needsLazyParts = (figure, cuts) =>
   // A line is drawn only between sides of two nodes or more.
   cuts.filter((unreached) => unreached.length > 1).length > 3 ||

@@ -6,7 +6,7 @@ import { addCell } from "./cell.js";
 
 /**
  * @param {import("../layouts/context.js").Context} context
- * @param {import("../../../src/page/picture.js").Log} log
+ * @param {import("../../../crates/web/types/picture.js").Log} log
  * @param {import("../geometry.js").Rect} box
  * @param {number} [maxGrowthEm] of a cell, if there is space left
  */

@@ -6,7 +6,7 @@ import { CARD, RACE } from "../sizes.js";
 import { addStopwatch, addTimerButton, nextTimer } from "./symbols.js";
 
 /**
- * @import { Race } from "../../../src/page/picture.js"
+ * @import { Race } from "../../../crates/web/types/picture.js"
  * @import { Rect } from "../geometry.js"
  * @import { Context } from "../layouts/context.js"
  */

@@ -6,7 +6,7 @@ import { addCell } from "./cell.js";
 import { addPadlock, addStrikethrough } from "./value-marks.js";
 
 /**
- * @import { Row, Table } from "../../../src/page/picture.js"
+ * @import { Row, Table } from "../../../crates/web/types/picture.js"
  * @import { Rect } from "../geometry.js"
  * @import { Context } from "../layouts/context.js"
  */

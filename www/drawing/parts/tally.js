@@ -13,7 +13,7 @@ export const periodInk = (period) => PERIOD_INKS[(period - 1) % PERIOD_INKS.leng
 
 /**
  * @param {import("../layouts/context.js").Context} context
- * @param {import("../../../src/page/picture.js").Tally} tally
+ * @param {import("../../../crates/web/types/picture.js").Tally} tally
  * @param {import("../geometry.js").Rect} box
  */
 export function addTally({ scene, measurer, frame, small: size, t }, tally, box) {

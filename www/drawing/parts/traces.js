@@ -22,7 +22,7 @@ import { barrierStop } from "./messages.js";
 import { positionsOnRoute } from "./route-labels.js";
 
 /**
- * @import { Trace, TraceKind } from "../../../src/page/picture.js"
+ * @import { Trace, TraceKind } from "../../../crates/web/types/picture.js"
  * @import { Point } from "../geometry.js"
  * @import { Context } from "../layouts/context.js"
  * @import { Route } from "../layouts/routes.js"

@@ -6,7 +6,7 @@ import { CELL, DASH, TEXT } from "../sizes.js";
 import { addStrikethrough } from "./value-marks.js";
 
 /**
- * @import { Step, StepState, Track } from "../../../src/page/picture.js"
+ * @import { Step, StepState, Track } from "../../../crates/web/types/picture.js"
  * @import { Rect } from "../geometry.js"
  * @import { Context } from "../layouts/context.js"
  * @import { Colour, Style } from "../scene.js"

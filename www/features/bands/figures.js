@@ -1,8 +1,8 @@
 // Brings the core's two answers into the one form that is drawn and edited.
 
 /**
- * @import { Compared } from "../../../src/page/compare.js"
- * @import { Bands } from "../../../src/page/types.js"
+ * @import { Compared } from "../../../crates/web/types/compare.js"
+ * @import { Bands } from "../../../crates/web/types/types.js"
  * @import { Figure } from "../../drawing/layouts/bands/grid.js"
  */
 

@@ -11,7 +11,7 @@ import { Page } from "../../run/page.js";
 import { Playback } from "../../run/playback.js";
 
 /**
- * @import { FaultView as Fault } from "../../../src/page/compare.js"
+ * @import { FaultView as Fault } from "../../../crates/web/types/compare.js"
  * @import { Call, Figure } from "../../drawing/layouts/bands/grid.js"
  * @import { Content } from "../../ui/html.js"
  * @typedef {{text: string, tone?: "ink" | "bad"}} Piece a part of the headline; one with a tone is stressed

@@ -6,7 +6,7 @@ import { namesOf } from "../../drawing/layouts/bands/operations.js";
 import { lookUp } from "../../i18n/i18n.js";
 
 /**
- * @import { Bands } from "../../../src/page/types.js"
+ * @import { Bands } from "../../../crates/web/types/types.js"
  * @import { Call, Panel } from "../../drawing/layouts/bands/grid.js"
  * @import { Language } from "../../i18n/i18n.js"
  * @import { FigurePage } from "./page.js"

@@ -5,7 +5,7 @@ import { h } from "../../lib/dom.js";
 import { conditionWords, notesOf } from "./notes.js";
 import { indentOf, visitsOf } from "./visits.js";
 
-/** @import { CodeCondition, CodeView } from "../../../src/page/types.js" */
+/** @import { CodeCondition, CodeView } from "../../../crates/web/types/types.js" */
 /** @import { Stepper } from "./stepper.js" */
 
 /** A fold takes a row itself, so fewer lines stay in sight. */

@@ -2,7 +2,7 @@
 
 import { h } from "../../lib/dom.js";
 
-/** @import { CodeChange, CodeCondition, CodeEffect, CodeLine } from "../../../src/page/types.js" */
+/** @import { CodeChange, CodeCondition, CodeEffect, CodeLine } from "../../../crates/web/types/types.js" */
 /** @import { Page } from "../../run/page.js" */
 
 /** Longer values are shown without the members that both have at their start and end. */

@@ -2,7 +2,7 @@
 
 import { fieldsOf } from "../../core/fields.js";
 
-/** @import { CodeLine, CodeTrace, CodeView } from "../../../src/page/types.js" */
+/** @import { CodeLine, CodeTrace, CodeView } from "../../../crates/web/types/types.js" */
 
 export class Stepper {
   /** Null until `follow` is called. @type {CodeView} */

@@ -3,7 +3,7 @@
 import { h } from "../../lib/dom.js";
 import { difference, effectWords } from "./notes.js";
 
-/** @import { CodeEffect, CodeView } from "../../../src/page/types.js" */
+/** @import { CodeEffect, CodeView } from "../../../crates/web/types/types.js" */
 /** @import { Key } from "../../locale/keys.js" */
 
 /** @type {[Key, CodeEffect["kind"][]][]} */
@@ -63,7 +63,7 @@ export function summaryOf(page, view, goToChange) {
         { data: { tone: on ? "ok" : "bad" } },
         page.t(on ? "code.ruleOn" : "code.ruleOff", { rule: page.run.named([id]) }),
       ),
-      page.run.sheet.rules.find((rule) => rule.id === id)?.text,
+      page.run.descriptor.rules.find((rule) => rule.id === id)?.text,
     ),
   );
   return [

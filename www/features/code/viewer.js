@@ -8,7 +8,7 @@ import { Listing } from "./listing.js";
 import { Stepper } from "./stepper.js";
 import { summaryOf } from "./summary.js";
 
-/** @import { CodeTrace } from "../../../src/page/types.js" */
+/** @import { CodeTrace } from "../../../crates/web/types/types.js" */
 
 addWords(english, () => import("../../locale/zh.code.js"));
 

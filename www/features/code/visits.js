@@ -1,7 +1,7 @@
 // A line in a loop or a function may run many times in one step, and has room for the values of one visit. This
 // picks visits that belong together: those of one turn of each loop, and of one call of each function.
 
-/** @import { CodeLine } from "../../../src/page/types.js" */
+/** @import { CodeLine } from "../../../crates/web/types/types.js" */
 
 /**
  * @typedef {object} Visit

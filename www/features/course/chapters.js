@@ -4,13 +4,13 @@ import { courseChapter } from "../../../pkg/consensus_playground.js";
 import { callCoreAsync, fetchPart } from "../../core/engine.js";
 import { textOf } from "../../lib/files.js";
 
-/** @typedef {import("../../../src/page/types.js").Words} Words */
-/** @typedef {import("../../../src/page/types.js").Choice} Choice */
-/** @typedef {import("../../../src/page/types.js").Question} Question */
-/** @typedef {import("../../../src/page/types.js").Step} Step */
-/** @typedef {import("../../../src/page/types.js").Lesson} Lesson */
-/** @typedef {import("../../../src/page/types.js").Challenge} Challenge */
-/** @typedef {import("../../../src/page/types.js").Item} ItemOfRust */
+/** @typedef {import("../../../crates/web/types/types.js").Words} Words */
+/** @typedef {import("../../../crates/web/types/types.js").Choice} Choice */
+/** @typedef {import("../../../crates/web/types/types.js").Question} Question */
+/** @typedef {import("../../../crates/web/types/types.js").Step} Step */
+/** @typedef {import("../../../crates/web/types/types.js").Lesson} Lesson */
+/** @typedef {import("../../../crates/web/types/types.js").Challenge} Challenge */
+/** @typedef {import("../../../crates/web/types/types.js").Item} ItemOfRust */
 /** @typedef {Omit<ItemOfRust, "task"> & {task: import("../../core/types.js").OneOf<ItemOfRust["task"]>, chapter: Words}} Item */
 /** @typedef {{id: string, title: Words, items: Item[]}} Chapter */
 
@@ -38,7 +38,7 @@ async function read() {
 
 /** @param {string} name */
 async function text(name) {
-  const found = await textOf(`course/${name}`);
-  if (found === null) throw new Error(`there is no course/${name}`);
+  const found = await textOf(`pkg/course/${name}`);
+  if (found === null) throw new Error(`there is no pkg/course/${name}`);
   return found;
 }

@@ -14,7 +14,7 @@ import { keepDone } from "../../run/course-progress.js";
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("./chapters.js").Item} Item */
 /** @typedef {import("./chapters.js").Step} Step */
-/** @typedef {import("../../../src/page/types.js").NoteView} Note */
+/** @typedef {import("../../../crates/web/types/types.js").NoteView} Note */
 
 /** No movement takes longer than this; a longer one is played faster. */
 const MOVEMENT_S = 6;

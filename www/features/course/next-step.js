@@ -40,7 +40,7 @@ export function createNextStep(app, guide, show) {
   function words() {
     if (!result) return app.t(app.playback.playing ? "hint.playing" : "hint.searching");
     if (result.problem) return app.translated(result.problem);
-    const lines = result.story?.lines;
+    const lines = result.counterexample?.lines;
     if (!lines) return app.t("hint.none");
     if (lines.length === 0) return app.t("hint.notCounted");
     return app.t("hint.next", { event: eventWords(app, lines[0]), count: lines.length });

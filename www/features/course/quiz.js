@@ -12,7 +12,7 @@ import { html, keyed, render } from "../../ui/html.js";
 const LOOK_EVERY = 100;
 
 export class Quiz {
-  /** @type {import("../../../src/page/types.js").Quiz | null} */
+  /** @type {import("../../../crates/web/types/types.js").Quiz | null} */
   #question = null;
   /** @type {"waiting" | "asked" | "answered"} */
   #phase = "waiting";

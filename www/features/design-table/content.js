@@ -5,7 +5,7 @@ import { textOf } from "../../lib/files.js";
 import english from "../../locale/en.designs.js";
 
 /**
- * @import { CellView, HeadingView, TableView } from "../../../src/page/design-table.js"
+ * @import { CellView, HeadingView, TableView } from "../../../crates/web/types/design-table.js"
  * @import { Entry } from "../../ui/verdict-table.js"
  * @typedef {import("../../run/run-page.js").RunPage} RunPage
  */

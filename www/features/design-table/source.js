@@ -1,6 +1,6 @@
 // The results of a table of designs, which the core computes in slices.
 
-/** @import { TableView } from "../../../src/page/design-table.js" */
+/** @import { TableView } from "../../../crates/web/types/design-table.js" */
 /**
  * @typedef {{start: TableView, advance: TableView, scenario: string | null}} Answers
  * @typedef {object} Searcher a core that holds one table

@@ -38,9 +38,9 @@ export function createCheck(app, code, onChange) {
     const cell = await callCoreAsync(() => cellRequest(app));
     clear();
     if (app.savedRuns.hasDraft) return;
-    const { playground, sheet, about } = app.run;
+    const { playground, descriptor, about } = app.run;
     const text = playground.checkStart(without.join(" "));
-    const from = { sheet, title: about.title, index: 0 };
+    const from = { descriptor, title: about.title, index: 0 };
     const request = { text, form: playground.searchForm(cell), plan: playground.checkPlan(cell), from };
     const caption = (/** @type {import("../../core/search/search.js").View} */ { why }) => ({
       language: app.language,
@@ -51,7 +51,7 @@ export function createCheck(app, code, onChange) {
     adopt(own, without);
     own.onChange = () => {
       if (search !== own) return;
-      if (own.story && app.run.playground === playground) play().catch(fail);
+      if (own.counterexample && app.run.playground === playground) play().catch(fail);
       refresh();
     };
     setShown(true);
@@ -65,9 +65,9 @@ export function createCheck(app, code, onChange) {
   }
 
   async function play() {
-    const story = search?.story;
-    if (!story || !(await basis?.openFound(story.text))) return;
-    narrate(app, story);
+    const counterexample = search?.counterexample;
+    if (!counterexample || !(await basis?.openFound(counterexample.text))) return;
+    narrate(app, counterexample);
     setShown(false);
     if (isNarrow()) app.panels.show("");
   }
@@ -102,7 +102,7 @@ export function createCheck(app, code, onChange) {
     const counts = app.t("explore.said", { states: distinct.toLocaleString(app.language), depth });
     const again = (/** @type {{id: string, text: string}} */ { id, text }) => {
       const isOff = off.includes(id);
-      const words = app.t(isOff ? "check.with" : "check.without", { rule: plain(id, app.run.sheet) });
+      const words = app.t(isOff ? "check.with" : "check.without", { rule: plain(id, app.run.descriptor) });
       const without = isOff ? off.filter((other) => other !== id) : [...off, id];
       return button(words, () => start(without).catch(fail), { title: text });
     };
@@ -122,8 +122,8 @@ export function createCheck(app, code, onChange) {
       ${own.isOpen && html`<progress aria-label=${stateWords(app, own)}></progress>`}
       ${parts}
       ${buttons(
-        own.story && button(app.t("explore.play"), () => play().catch(fail), { look: "strong" }),
-        own.isOpen ? button(app.t("explore.stop"), () => own.stop()) : app.run.sheet.rules.map(again),
+        own.counterexample && button(app.t("explore.play"), () => play().catch(fail), { look: "strong" }),
+        own.isOpen ? button(app.t("explore.stop"), () => own.stop()) : app.run.descriptor.rules.map(again),
         button(app.t("check.options"), () => app.panels.show("explore")),
       )}`;
   }

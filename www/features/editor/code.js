@@ -30,7 +30,7 @@ const SHADES = HighlightStyle.define([
 ]);
 
 export class SourceEditor extends CodeEditor {
-  /** Names for completion, from the last source that could be read. @type {import("../../../src/page/types.js").Name[]} */
+  /** Names for completion, from the last source that could be read. @type {import("../../../crates/web/types/types.js").Name[]} */
   names = [];
   #access;
   /** The limits on typing in a usual source, and in a task. */

@@ -1,6 +1,6 @@
 // Completions while somebody types: the names of the text and of its language, by their kinds.
 
-/** @typedef {import("../../../src/page/types.js").Name} Name */
+/** @typedef {import("../../../crates/web/types/types.js").Name} Name */
 /** @typedef {import("@codemirror/autocomplete").CompletionContext} Context */
 
 /**

@@ -49,7 +49,7 @@ function countsOf(marked) {
 
 /**
  * @param {import("../../run/app.js").App} app
- * @param {import("../../../src/page/types.js").SearchReport} report
+ * @param {import("../../../crates/web/types/types.js").SearchReport} report
  * @returns {LineMark[]}
  */
 export function marksOf(app, { handlers, unreachedLines }) {

@@ -23,7 +23,7 @@ export function exampleList(app, examples) {
   return html`
     <div class="protocol-starts">
       ${heading(app.t("protocol.own"))}
-      <p>${app.t("protocol.builtIn", { title: app.run.sheet.title })}</p>
+      <p>${app.t("protocol.builtIn", { title: app.run.descriptor.title })}</p>
       ${examples.map((one) => button(app.words(one.name), () => open(app, one), { title: app.words(one.about) }))}
     </div>`;
 }

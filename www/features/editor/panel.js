@@ -51,7 +51,7 @@ export function create(host, app) {
   /** True if the replay with the typed text was stopped. */
   let isStopped = false;
   let hasTyped = false;
-  /** The first function of the figure that was seen to fail in a run. @type {{playground?: unknown, failure?: import("../../../src/page/types.js").TextProblem | null}} */
+  /** The first function of the figure that was seen to fail in a run. @type {{playground?: unknown, failure?: import("../../../crates/web/types/types.js").TextProblem | null}} */
   let figure = {};
   /** True if the editor gets the focus as soon as it has its text. */
   let wantsFocus = false;
@@ -294,12 +294,12 @@ export function create(host, app) {
   }
 
   function makeTask() {
-    const { about, sheet } = app.run;
-    const kinds = /** @type {const} */ (["operations", "timers", "commands"]).filter((kind) => sheet[kind].length > 0);
+    const { about, descriptor } = app.run;
+    const kinds = /** @type {const} */ (["operations", "timers", "commands"]).filter((kind) => descriptor[kind].length > 0);
     const lines = [
       `task ${app.t("task.instruction")}`,
       `nodes ${Math.min(about.nodes, TASK_NODES)}`,
-      `clients ${sheet.operations.length > 0 ? 2 : 0}`,
+      `clients ${descriptor.operations.length > 0 ? 2 : 0}`,
       `budget ${kinds.map((kind) => `${kind}=2`).join(",") || "crashes=1"}`,
     ];
     const header = isTask(code.text) ? "" : `${lines.map((line) => `#: ${line}\n`).join("")}\n`;

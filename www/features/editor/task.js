@@ -15,7 +15,7 @@ import { isTask } from "./gaps.js";
 
 /** @import { Key } from "../../locale/keys.js" */
 
-/** @typedef {import("../../../src/page/types.js").Assignment} Assignment */
+/** @typedef {import("../../../crates/web/types/types.js").Assignment} Assignment */
 /** @typedef {import("../../core/search/job.js").Result} Result */
 /**
  * @typedef {{task?: Assignment, results: Result[], problem?: () => string, link?: string,
@@ -100,21 +100,21 @@ export function createTask(app) {
     return { isTrivial: true };
   }
 
-  /** @param {import("../../core/search/search.js").Story} story */
-  async function play(story) {
-    if (!(await app.run.openText(story.text))) return;
-    narrate(app, story);
+  /** @param {import("../../core/search/search.js").Counterexample} counterexample */
+  async function play(counterexample) {
+    if (!(await app.run.openText(counterexample.text))) return;
+    narrate(app, counterexample);
   }
 
   /** @param {Assignment["requirements"][number]} requirement @param {number} index */
   function row({ isGoal, subject }, index) {
-    const { grade = /** @type {const} */ ("running"), view, story, problem } = grading.results.at(index) ?? {};
+    const { grade = /** @type {const} */ ("running"), view, counterexample, problem } = grading.results.at(index) ?? {};
     const property = subject === "invariants" || subject === "liveness" ? subject : "always";
     const demand = /** @type {const} */ (`task.${isGoal ? "reach" : property}`);
     const states = view?.distinct.toLocaleString(app.language) ?? "";
     const why = problem ?? (isGoal ? null : view?.why);
-    const outcome = why ? app.withNames(app.translated(why)) : app.t(`task.row.${story ? "found" : grade}`, { states });
-    const showRun = story && link(app.t("task.showRun"), () => play(story).catch((error) => app.reportError(error)));
+    const outcome = why ? app.withNames(app.translated(why)) : app.t(`task.row.${counterexample ? "found" : grade}`, { states });
+    const showRun = counterexample && link(app.t("task.showRun"), () => play(counterexample).catch((error) => app.reportError(error)));
     return html`
       <li class=${grade}>
         ${icon(ICONS[grade], 14)}

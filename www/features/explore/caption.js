@@ -13,13 +13,13 @@ import { plain } from "../../core/names.js";
  * @param {import("../../core/search/search.js").View} view
  * @returns {Caption}
  */
-export function captionOf(app, { form, from: { sheet } }, { property, why }) {
-  const invariant = sheet.invariants.find(({ id }) => id === property);
+export function captionOf(app, { form, from: { descriptor } }, { property, why }) {
+  const invariant = descriptor.invariants.find(({ id }) => id === property);
   const goal = goalWords(app, form);
   return {
     language: app.language,
     title: invariant
-      ? app.t("explore.title.breaks", { property: plain(invariant.id, sheet) })
+      ? app.t("explore.title.breaks", { property: plain(invariant.id, descriptor) })
       : app.t("explore.title.reaches", { goal: property ? propertyWords(app, property) : goal }),
     note: property && why ? app.translated(why) : app.t("explore.reached", { goal }),
   };

@@ -11,7 +11,7 @@ import { budgetWords } from "../../ui/search-words.js";
 import { counterexampleName, propertyWords, subjectOf } from "./parts.js";
 
 /** @typedef {import("../../run/app.js").App} App */
-/** @typedef {import("../../../src/page/types.js").KnownCounterexample} Counterexample */
+/** @typedef {import("../../../crates/web/types/types.js").KnownCounterexample} Counterexample */
 
 /**
  * @param {App} app
@@ -37,11 +37,11 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
   }
 
   function show() {
-    const { sheet, frame } = app.run;
+    const { descriptor, frame } = app.run;
     const group = (/** @type {boolean} */ isOn) => {
       const choices = frame.rules
         .filter(({ on }) => on === isOn)
-        .map(({ id }) => ({ value: id, words: plain(id, sheet) }));
+        .map(({ id }) => ({ value: id, words: plain(id, descriptor) }));
       const label = app.t(isOn ? "explore.known.areOn" : "explore.known.areOff");
       return choices.length > 0 && html`<optgroup label=${label}>${options(choices, rule)}</optgroup>`;
     };
@@ -83,7 +83,7 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
     // The search has its own setup, and the user has asked for one change only.
     const others = app.run.frame.rules
       .filter(({ id, on }) => !on && id !== rule)
-      .map(({ id }) => plain(id, app.run.sheet));
+      .map(({ id }) => plain(id, app.run.descriptor));
     const { nodes } = app.run.about;
     const changes = [
       nodes !== formerNodes && app.t("explore.known.nodes", { nodes }),
@@ -114,7 +114,7 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
       if (subject !== present) [subject, known, isChosen] = [present, app.run.playground.knownCounterexamples(), false];
       if (wanted) [rule, isChosen] = [wanted, true];
       else if (!isChosen)
-        rule = app.run.frame.rules.find(({ on }) => !on)?.id ?? withAllRules()[0] ?? app.run.sheet.rules[0]?.id ?? "";
+        rule = app.run.frame.rules.find(({ on }) => !on)?.id ?? withAllRules()[0] ?? app.run.descriptor.rules[0]?.id ?? "";
       root.hidden = rule === "";
       if (!root.hidden) show();
       if (!wanted) return;
@@ -126,11 +126,11 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
 }
 
 /** @param {App} app @param {string} id */
-const ruleOf = (app, id) => app.run.sheet.rules.find((rule) => rule.id === id);
+const ruleOf = (app, id) => app.run.descriptor.rules.find((rule) => rule.id === id);
 
 /** The scenario that a counterexample starts from, with a title. @param {App} app @param {Counterexample} counterexample */
 function scenarioOf(app, { entry: { rule, text } }) {
-  const name = ruleOf(app, rule) ? plain(rule, app.run.sheet) : counterexampleName(app, rule);
+  const name = ruleOf(app, rule) ? plain(rule, app.run.descriptor) : counterexampleName(app, rule);
   const key = ruleOf(app, rule) ? "explore.known.title" : "explore.known.allOn";
   const title = (/** @type {"en" | "zh"} */ language) => translate(language, key, { rule: name });
   const without = ruleOf(app, rule)?.without ?? "";
@@ -140,11 +140,11 @@ function scenarioOf(app, { entry: { rule, text } }) {
 
 /** @param {App} app @param {Counterexample} counterexample */
 function describe(app, { entry: { property, length, isLarger }, form, header, goals, offers }) {
-  const { sheet, playground } = app.run;
+  const { descriptor, playground } = app.run;
   const offered = playground.searchOptions();
   const { budget, silent, search, asksLeaders, isTimely, waitMs } = form;
   const isShortest = search === offered.searches[0];
-  const timers = sheet.timers.filter((_, index) => silent.includes(offered.timers[index])).map(({ name }) => name);
+  const timers = descriptor.timers.filter((_, index) => silent.includes(offered.timers[index])).map(({ name }) => name);
   const extras = [
     silent.length > 0 && app.t("explore.known.silent", { names: timers.join(app.t("page.and")) }),
     isTimely && app.t("explore.known.timely"),
@@ -159,11 +159,11 @@ function describe(app, { entry: { property, length, isLarger }, form, header, go
     );
   /** @param {"breaks" | "reaches" | "from" | "within" | "offers" | "also" | "length"} name @param {unknown} value */
   const row = (name, value) => html`<div><dt>${app.t(`explore.known.${name}`)}</dt><dd>${value}</dd></div>`;
-  const isInvariant = sheet.invariants.some(({ id }) => id === property);
+  const isInvariant = descriptor.invariants.some(({ id }) => id === property);
   const steps = app.t(isShortest ? "explore.known.shortest" : "explore.known.atMost", { count: length });
   return html`
     <dl class="explore-known">
-      ${property && row("breaks", isInvariant ? plain(property, sheet) : propertyWords(app, property))}
+      ${property && row("breaks", isInvariant ? plain(property, descriptor) : propertyWords(app, property))}
       ${!property && row("reaches", codes(goals))}
       ${row("from", codes(header))}
       ${row("within", budgetWords(app, budget))}

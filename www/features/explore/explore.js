@@ -63,7 +63,7 @@ export function create(host, app) {
     const { branch, index } = app.run.frame.cursor;
     own.onChange = () => {
       showSoon();
-      if (own.state !== "found" || !own.story) return;
+      if (own.state !== "found" || !own.counterexample) return;
       own.onChange = showSoon;
       const { cursor } = app.run.frame;
       const isUnmoved = app.run.playground === playground && cursor.branch === branch && cursor.index === index;

@@ -29,7 +29,7 @@ const USUAL_KINDS = 5;
  */
 export function createForm(app, onStart) {
   const root = h("form", { class: "explore-form", onsubmit: onSubmit(() => submit(onStart, false)) });
-  /** What the protocol offers. @type {import("../../../src/page/types.js").SearchOptions} */
+  /** What the protocol offers. @type {import("../../../crates/web/types/types.js").SearchOptions} */
   let offered;
   /** The form's values. @type {Form} */
   let values;
@@ -53,10 +53,10 @@ export function createForm(app, onStart) {
     app.playback.pause();
     show();
     try {
-      const { playground, sheet, about, frame } = app.run;
+      const { playground, descriptor, about, frame } = app.run;
       const text = isFromHere() ? playground.searchText() : playground.searchStart(rule);
       const index = isFromHere() ? frame.cursor.index : frame.figure.isCell ? lengthOf(text) : 0;
-      const from = { sheet, title: about.title, index };
+      const from = { descriptor, title: about.title, index };
       start({ text, form: structuredClone(values), plan: planOf(isKnown), from }, new Basis(app, isFromHere()));
     } catch (error) {
       problem = whyOf(app, error);
@@ -93,7 +93,7 @@ export function createForm(app, onStart) {
   function originWords() {
     const { cursor, rules, checks } = app.run.frame;
     const violated = checks.filter((check) => check.violated).map(({ id }) => id);
-    const off = rules.filter(({ on }) => !on).map(({ id }) => plain(id, app.run.sheet));
+    const off = rules.filter(({ on }) => !on).map(({ id }) => plain(id, app.run.descriptor));
     return [
       off.length > 0 ? app.t("explore.rulesOff", { names: off.join(app.t("page.and")) }) : app.t("explore.rulesOn"),
       // A violation in the initial state is found like any other.
@@ -199,7 +199,7 @@ export function createForm(app, onStart) {
 
   function strategyFields() {
     const strategies = offered.searches.map((value) => ({ value, words: app.t(`explore.search.${value}`) }));
-    const timers = app.run.sheet.timers.map(({ name }, index) => exclusion(name, "silent", offered.timers[index]));
+    const timers = app.run.descriptor.timers.map(({ name }, index) => exclusion(name, "silent", offered.timers[index]));
     const reductions = offered.reductions.map((name) => exclusion(app.t(`explore.reduction.${name}`), "off", name));
     const seed = bounded("seed", values.seed, SEED_MAX, (seed) => (values.seed = String(seed)));
     const wait = bounded("wait", values.waitMs, WAIT_MAX_MS, (ms) => (values.waitMs = String(ms)));

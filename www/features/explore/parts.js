@@ -23,7 +23,7 @@ export function goalWords(app, { goal, goalText }) {
  * @param {App} app
  */
 export function subjectOf(app) {
-  const { id, timers, rules, operations } = app.run.sheet;
+  const { id, timers, rules, operations } = app.run.descriptor;
   const { nodes, settings } = app.run.about;
   // A design declares its own budget, which may depend on its setup.
   const declared = app.run.frame.figure?.isDeclared && [app.run.playground.program()?.trim(), nodes, settings];
@@ -44,7 +44,7 @@ export function subjectOf(app) {
  */
 export function propertyWords(app, word) {
   return (
-    lookUp(app.language, `explore.property.${word}`) ?? app.t("explore.property", { model: plain(word, app.run.sheet) })
+    lookUp(app.language, `explore.property.${word}`) ?? app.t("explore.property", { model: plain(word, app.run.descriptor) })
   );
 }
 

@@ -18,17 +18,17 @@ const CLIENT_PROPERTIES = /** @type {const} */ (["linearizable", "answered-unrep
  * @param {(goal?: string) => void} explorer.searchFromStart without a goal, for any violation
  */
 export function questionsView(app, { withAllRules, searchKnown, searchFromStart }) {
-  const { sheet, frame, about } = app.run;
+  const { descriptor, frame, about } = app.run;
   const rules = frame.notableRulesOff
     ? rulesOff(app.run).slice(0, Math.min(RULES_MAX, frame.notableRulesOff))
-    : sheet.rules.slice(0, 1);
-  const properties = about.clients > 0 && sheet.operations.length > 0 ? CLIENT_PROPERTIES : [];
+    : descriptor.rules.slice(0, 1);
+  const properties = about.clients > 0 && descriptor.operations.length > 0 ? CLIENT_PROPERTIES : [];
   /** @param {string} words @param {() => void} search */
   const question = (words, search) => html`<li>${button([icon("search", 15), words], search)}</li>`;
   return html`
     ${heading(app.t("explore.ask"), app.t("explore.askHint"))}
     <ul>
-      ${rules.map(({ id }) => question(app.t("explore.ask.rule", { rule: plain(id, sheet) }), () => searchKnown(id)))}
+      ${rules.map(({ id }) => question(app.t("explore.ask.rule", { rule: plain(id, descriptor) }), () => searchKnown(id)))}
       ${withAllRules.map((id) => question(app.t("explore.ask.allOn", { name: counterexampleName(app, id) }), () => searchKnown(id)))}
       ${question(app.t("explore.ask.violation"), () => searchFromStart())}
       ${properties.map((id) => question(app.t(`explore.ask.${id}`), () => searchFromStart(`property ${id}`)))}

@@ -15,7 +15,7 @@ import { PRUNED, goalWords, propertyWords } from "./parts.js";
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../core/search/search.js").Search} Search */
 /** @typedef {import("../../run/basis.js").Basis} Basis */
-/** @typedef {import("../../core/search/search.js").Story} Story */
+/** @typedef {import("../../core/search/search.js").Counterexample} Counterexample */
 /** @typedef {import("../../core/search/search.js").Level} Level */
 /** @typedef {import("../../ui/html.js").Template} Template */
 
@@ -26,7 +26,7 @@ const [STATES_REACHED, DEPTH_REACHED] = ["states reached", "depth reached"];
 /** Only the smallest unfinished budgets are listed. */
 const UNFINISHED_MAX = 4;
 
-/** The found run that a playground was opened with. @type {WeakMap<object, Story>} */
+/** The found run that a playground was opened with. @type {WeakMap<object, Counterexample>} */
 const opened = new WeakMap();
 
 /** @param {App} app @param {Search} search @param {Basis} basis @param {Template} statistics */
@@ -40,12 +40,12 @@ export function resultView(app, search, basis, statistics) {
 }
 
 /** @param {App} app @param {Search} search */
-const invariantOf = (app, search) => app.run.sheet.invariants.find(({ id }) => id === search.found?.view?.property);
+const invariantOf = (app, search) => app.run.descriptor.invariants.find(({ id }) => id === search.found?.view?.property);
 
 /** Where the search started, and its goal. @param {App} app @param {Search} search */
 export function originWords(app, search) {
   return app.t("explore.searchedFrom", {
-    protocol: app.run.sheet.title,
+    protocol: app.run.descriptor.title,
     title: pick(app.language, search.from.title) || app.t("header.untitled"),
     index: search.from.index,
     goal: goalWords(app, search.form),
@@ -57,21 +57,21 @@ export function violationWords(app, search) {
   const property = search.found?.view?.property;
   if (!property) return "";
   return invariantOf(app, search)
-    ? app.t("explore.violated", { property: plain(property, app.run.sheet) })
+    ? app.t("explore.violated", { property: plain(property, app.run.descriptor) })
     : app.t("explore.foundOne", { property: propertyWords(app, property) });
 }
 
 /** @param {App} app @param {Search} search @param {Basis} basis */
 function foundRun(app, search, basis) {
-  const { story, found } = search;
-  if (!story || !found?.view) return null;
+  const { counterexample, found } = search;
+  if (!counterexample || !found?.view) return null;
   const { property, why } = found.view;
   const invariant = invariantOf(app, search);
   const within = FIND_SHORTEST.includes(found.view.search) ? "explore.within" : "explore.withinAny";
   const [link, text, transcript] = [app.t("explore.link"), app.t("explore.text"), app.t("explore.transcript")];
   const copyable = (/** @type {string} */ label, /** @type {Template} */ field) =>
     copyField(app, field, app.t("explore.copy"), { label: `${app.t("explore.copy")}${app.t("page.colon")}${label}` });
-  const address = `${pageAddress()}#${story.link.replace(/^#/, "")}`;
+  const address = `${pageAddress()}#${counterexample.link.replace(/^#/, "")}`;
   return html`
     <div class="explore-found${property ? "" : " reached"}">
       <p>
@@ -84,25 +84,25 @@ function foundRun(app, search, basis) {
     ${caveatList(app, search)}
     ${buttons(
       button(app.t("explore.play"), () => play(app, search, basis), { look: "strong", name: "play" }),
-      opened.get(app.run.playground) === story &&
+      opened.get(app.run.playground) === counterexample &&
         button(app.t("explore.begun"), () => app.playback.seek(0, search.from.index)),
     )}
-    ${heading(app.t("explore.run"), app.t("explore.actions", { count: story.lines.length }))}
+    ${heading(app.t("explore.run"), app.t("explore.actions", { count: counterexample.lines.length }))}
     <ol class="explore-run">
-      ${story.lines.map(
+      ${counterexample.lines.map(
         (line, index) =>
-          html`<li><code>${app.translated(line)}</code><small>${app.withNames(reasonWords(app, story, index))}</small></li>`,
+          html`<li><code>${app.translated(line)}</code><small>${app.withNames(reasonWords(app, counterexample, index))}</small></li>`,
       )}
     </ol>
     ${copyable(link, html`<input type="text" readonly .value=${address} aria-label=${link}>`)}
-    ${details(text, copyable(text, html`<textarea readonly rows="8" aria-label=${text} .value=${story.text}></textarea>`))}
+    ${details(text, copyable(text, html`<textarea readonly rows="8" aria-label=${text} .value=${counterexample.text}></textarea>`))}
     ${
-      story.transcript &&
+      counterexample.transcript &&
       details(
         transcript,
         copyable(
           transcript,
-          html`<textarea readonly rows="12" wrap="off" lang="en" aria-label=${transcript} .value=${story.transcript}></textarea>`,
+          html`<textarea readonly rows="12" wrap="off" lang="en" aria-label=${transcript} .value=${counterexample.transcript}></textarea>`,
         ),
       )
     }`;
@@ -116,17 +116,17 @@ function foundRun(app, search, basis) {
  * @param {boolean} [isModified] whether it is saved as the user's work
  */
 export async function play(app, search, basis, isModified = true) {
-  const { story } = search;
-  if (!story) return;
+  const { counterexample } = search;
+  if (!counterexample) return;
   const hadWork = app.run.isModified;
-  if (opened.get(app.run.playground) !== story) {
+  if (opened.get(app.run.playground) !== counterexample) {
     try {
-      if (!(await basis.openFound(story.text, { index: search.from.index, isModified }))) return;
+      if (!(await basis.openFound(counterexample.text, { index: search.from.index, isModified }))) return;
     } catch (error) {
       return app.toast(whyOf(app, error), "bad");
     }
-    narrate(app, story);
-    opened.set(app.run.playground, story);
+    narrate(app, counterexample);
+    opened.set(app.run.playground, counterexample);
   }
   search.onChange();
   app.playback.seek(0, search.from.index);

@@ -9,7 +9,7 @@ import { guard, html, render, repeat } from "../../ui/html.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../core/types.js").Action} Action */
-/** @typedef {import("../../../src/page/types.js").After} After */
+/** @typedef {import("../../../crates/web/types/types.js").After} After */
 /** @typedef {{key: string, label: string, action: Action}} Candidate */
 
 const MESSAGES_MAX = 40;
@@ -111,10 +111,10 @@ function candidates(app) {
     add({ type: "deliver", message }, "deliver {0}->{1}", from, to);
   }
   nodes.forEach(({ name }, node) => {
-    app.run.sheet.timers.forEach((timer, index) =>
+    app.run.descriptor.timers.forEach((timer, index) =>
       add({ type: "fire", node, timer: index }, "timeout {0} {1}", name, timer.name),
     );
-    app.run.sheet.commands.forEach((action, command) => {
+    app.run.descriptor.commands.forEach((action, command) => {
       if (app.run.frame.figure?.commands[command] !== "action") return;
       add({ type: "command", node, command, argument: node }, "{0}: {1}", name, action.name);
     });

@@ -2,7 +2,7 @@
 
 import { RequestWorker } from "../../core/search/request-worker.js";
 
-/** @import { Phrase, Table } from "../../../src/page/failures.js" */
+/** @import { Phrase, Table } from "../../../crates/web/types/failures.js" */
 /**
  * @typedef {[table: Table | null, refusal: Phrase | null, isDone: boolean, offered: string[]]} Progress
  * @typedef {object} Answers

@@ -147,7 +147,7 @@ class FailuresPanel {
     return button(app.words(sequel.label), open, { look: "primary", name: "sequel" });
   }
 
-  /** @param {import("../../../src/page/failures.js").Row} row */
+  /** @param {import("../../../crates/web/types/failures.js").Row} row */
   #open(row) {
     this.#rowRun.choose(row);
     // On a phone, the run is above the table.

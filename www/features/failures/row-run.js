@@ -4,7 +4,7 @@ import { inEnglish } from "../../i18n/phrase.js";
 import { setAside } from "../../run/set-aside.js";
 import { loadChinese } from "./words.js";
 
-/** @import { Row } from "../../../src/page/failures.js" */
+/** @import { Row } from "../../../crates/web/types/failures.js" */
 /** @typedef {"chosen" | "again"} Reason a row opens `again` after an edit of its run */
 /**
  * @typedef {object} Request a request to open a row's run

@@ -5,7 +5,7 @@ import { VerdictTable } from "../../ui/verdict-table.js";
 import { failureText } from "./words.js";
 
 /** @import { App } from "../../run/app.js" */
-/** @import { Cell, Latency, Row, Table } from "../../../src/page/failures.js" */
+/** @import { Cell, Latency, Row, Table } from "../../../crates/web/types/failures.js" */
 
 /** With more rows, the type is smaller. */
 const ROOMY_ROWS_MAX = 3;

@@ -17,18 +17,18 @@ import { compiled } from "../../lib/files.js";
  * @typedef {{kind: "judge", id: number, text: string, object: string | null, steps: number, memoryBytes: number,
  *   byLevels?: boolean, isFile?: boolean}
  *   | {kind: "stop", id: number} | {kind: "picture", id: number, model: string}} Question
- * @typedef {import("../../../crates/consistency/src/types.js").Facts} Facts
- * @typedef {import("../../../crates/consistency/src/types.js").Told} Told
- * @typedef {import("../../../crates/consistency/src/types.js").OrderView} Order
- * @typedef {import("../../../crates/consistency/src/types.js").CycleView} Cycle
- * @typedef {import("../../../crates/consistency/src/types.js").VerdictView & {cycle?: Cycle}} Verdict
- * @typedef {import("../../../crates/consistency/src/types.js").LevelView} Level
- * @typedef {import("../../../crates/consistency/src/types.js").Overview} Overview
- * @typedef {import("../../../crates/consistency/src/types.js").Standing} Standing
- * @typedef {import("../../../crates/consistency/src/types.js").DrawnBar} Bar
- * @typedef {import("../../../crates/consistency/src/types.js").PictureView & {markup: string, overview: Overview}} Picture
- * @typedef {import("../../../crates/consistency/src/types.js").Models} Models
- * @typedef {import("../../../crates/consistency/src/preview.js").Preview} Preview
+ * @typedef {import("../../../crates/consistency/types/types.js").Facts} Facts
+ * @typedef {import("../../../crates/consistency/types/types.js").Told} Told
+ * @typedef {import("../../../crates/consistency/types/types.js").OrderView} Order
+ * @typedef {import("../../../crates/consistency/types/types.js").CycleView} Cycle
+ * @typedef {import("../../../crates/consistency/types/types.js").VerdictView & {cycle?: Cycle}} Verdict
+ * @typedef {import("../../../crates/consistency/types/types.js").LevelView} Level
+ * @typedef {import("../../../crates/consistency/types/types.js").Overview} Overview
+ * @typedef {import("../../../crates/consistency/types/types.js").Standing} Standing
+ * @typedef {import("../../../crates/consistency/types/types.js").DrawnBar} Bar
+ * @typedef {import("../../../crates/consistency/types/types.js").PictureView & {markup: string, overview: Overview}} Picture
+ * @typedef {import("../../../crates/consistency/types/types.js").Models} Models
+ * @typedef {import("../../../crates/consistency/types/preview.js").Preview} Preview
  * @typedef {ReturnType<Judging["conclusion"]>} Conclusion
  * @typedef {{kind: "ready", models: Models} | {kind: "opened", id: number, facts: Facts}
  *   | {kind: "standing", id: number, standing: Standing, conclusion: Conclusion} | {kind: "done" | "stopped", id: number}

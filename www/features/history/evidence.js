@@ -51,7 +51,7 @@ export function evidence(app, { record, overlay, jump }, model) {
 /**
  * The levels of isolation that an anomaly excludes.
  * @param {App} app
- * @param {import("../../../crates/consistency/src/types.js").AnomalyView} anomaly
+ * @param {import("../../../crates/consistency/types/types.js").AnomalyView} anomaly
  */
 export function excludes(app, { name: phrase, also, excludes: levels }) {
   const name = inEnglish(phrase);

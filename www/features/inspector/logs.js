@@ -43,7 +43,7 @@ export function logTable(app, log, before) {
             ${cells.map(({ index }) => html`<td class="index">${index}</td>`)}
           </tr>
           <tr>
-            <th scope="row">${app.run.sheet.period}</th>
+            <th scope="row">${app.run.descriptor.period}</th>
             ${cells.map(({ look, title, period }) => html`<td class="${look} top" title=${title}>${period}</td>`)}
           </tr>
           <tr>
@@ -68,7 +68,7 @@ export function allLogs(app) {
   if (last === 0) return null;
   const first = Math.max(1, last - COLUMNS + 1);
   const indices = Array.from({ length: last - first + 1 }, (_, column) => first + column);
-  const title = app.t("inspector.allLogs", { title: logs.find(Boolean)?.title ?? "", period: app.run.sheet.period });
+  const title = app.t("inspector.allLogs", { title: logs.find(Boolean)?.title ?? "", period: app.run.descriptor.period });
   const entry = (/** @type {LogCell | undefined} */ cell) =>
     cell
       ? html`

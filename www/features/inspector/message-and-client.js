@@ -14,7 +14,7 @@ const DELAY_MS = 50;
 
 /** @param {App} app @param {number} id */
 export function messageView(app, id) {
-  const { frame, sheet, playground } = app.run;
+  const { frame, descriptor, playground } = app.run;
   const row = messageRow(app, id);
   if (row === null)
     return html`<div class="who"><h2>${app.t("inspector.message")}</h2></div>${quiet(app.t("inspector.messageGone"))}`;
@@ -22,7 +22,7 @@ export function messageView(app, id) {
   if (!label) return null;
   const read = (/** @type {keyof typeof MESSAGE} */ field) => frame.messages[row + MESSAGE[field]];
   const kind = read("kind");
-  const tone = kind === KIND_REQUEST || kind === KIND_REPLY ? "client" : (sheet.messages[kind]?.tone ?? "control");
+  const tone = kind === KIND_REQUEST || kind === KIND_REPLY ? "client" : (descriptor.messages[kind]?.tone ?? "control");
   const leftMs = read("dueMs") - frame.cursor.nowMs;
   const due = `${read("dueMs")} ms${leftMs > 0 ? ` (${app.t("inspector.dueIn", { ms: leftMs })})` : ""}`;
   const times = [
@@ -85,6 +85,6 @@ export function clientView(app, form, update) {
     <div class="who"><h2 class="tone client">${app.t("inspector.client", { name: state.name })}</h2></div>
     ${factTable(app, facts, null, state.name)}
     ${heading(app.t("inspector.request"))}
-    ${app.run.sheet.operations.length > 0 ? request() : quiet(app.t("client.noOperations"))}
+    ${app.run.descriptor.operations.length > 0 ? request() : quiet(app.t("client.noOperations"))}
     ${buttonGroup(app.t("inspector.actions"), actions)}`;
 }

@@ -19,7 +19,7 @@ const CLOCK_JUMP_MS = 50;
 
 /** @param {App} app @param {number} node */
 export function nodeView(app, node) {
-  const { frame, sheet, playground } = app.run;
+  const { frame, descriptor, playground } = app.run;
   const { name, status, diskHeld } = frame.nodes[node];
   const inspection = app.withNames(playground.inspect(node, true));
   if (!inspection) return null;
@@ -50,10 +50,10 @@ export function nodeView(app, node) {
       ${frame.figure.names[node] && html`<code>${endpointId(app.run, node)}</code>`}
       ${status === "paused" && html`<span class="role status">${app.t("node.paused")}</span>`}
       ${diskHeld && html`<span class="role status">${app.t("inspector.diskHeld")}</span>`}
-      ${sheet.period && html`<span class="quiet">${sheet.period} ${period}</span>`}
+      ${descriptor.period && html`<span class="quiet">${descriptor.period} ${period}</span>`}
     </div>
     ${buttonGroup(app.t("inspector.actions"), faults)}
-    ${sheet.commands.length > 0 && commands(app, node)}
+    ${descriptor.commands.length > 0 && commands(app, node)}
     ${heading(app.t("inspector.durable"), app.t("inspector.durableHint"))}
     ${fields("durable")}${logs(true)}
     ${heading(app.t("inspector.volatile"), app.t("inspector.volatileHint"))}
@@ -68,7 +68,7 @@ export function nodeView(app, node) {
 
 /**
  * The exact values, where the words for them differ: the source and `expect` use those.
- * @param {App} app @param {number} node @param {import("../../../src/page/types.js").NodeView} worded
+ * @param {App} app @param {number} node @param {import("../../../crates/web/types/types.js").NodeView} worded
  */
 function sourceValues(app, node, worded) {
   const exact = app.run.playground.inspect(node)?.now ?? worded;
@@ -81,7 +81,7 @@ function sourceValues(app, node, worded) {
 /** @param {App} app @param {number} node */
 function timers(app, node) {
   const { nodes, cursor } = app.run.frame;
-  const rows = app.run.sheet.timers.map(({ name, text }, timer) => {
+  const rows = app.run.descriptor.timers.map(({ name, text }, timer) => {
     const state = nodes[node].timers.find((running) => running.timer === timer);
     const span = state?.spanMs ?? 0;
     const left = state?.dueMs == null ? null : Math.max(0, Math.round(state.dueMs - cursor.nowMs));
@@ -103,26 +103,26 @@ function timers(app, node) {
 
 /** An operator's commands to a node, each with the node that it is about. @param {App} app @param {number} node */
 function commands(app, node) {
-  const { frame, sheet } = app.run;
+  const { frame, descriptor } = app.run;
   // The node itself comes last: few commands are about it.
   const targets = [...[...frame.nodes.keys()].filter((index) => index !== node), node];
   const [first] = targets;
-  const reasons = sheet.commands.map((_, command) => {
+  const reasons = descriptor.commands.map((_, command) => {
     const refusal = (/** @type {number} */ argument) => app.run.refusal({ type: "command", node, command, argument });
     return takesNode(app.run, command) && targets.some((target) => refusal(target) === null) ? null : refusal(first);
   });
-  const rows = sheet.commands.map(({ name, text }, command) => {
+  const rows = descriptor.commands.map(({ name, text }, command) => {
     const send = (/** @type {Event} */ { currentTarget }) => {
       const select = /** @type {Element} */ (currentTarget).parentElement?.querySelector("select");
       app.run.act({ type: "command", node, command, argument: Number(select?.value ?? first) });
     };
     const target = html`
-      <select aria-label=${app.t("inspector.commandTarget", { name: plain(name, sheet) })}>
+      <select aria-label=${app.t("inspector.commandTarget", { name: plain(name, descriptor) })}>
         ${targets.map((index) => html`<option value=${index}>${frame.nodes[index].name}</option>`)}
       </select>`;
     return html`
       <span class="operator">
-        ${button(plain(name, sheet), send, { title: text, reason: reasons[command] })}${takesNode(app.run, command) && keyed(node, target)}
+        ${button(plain(name, descriptor), send, { title: text, reason: reasons[command] })}${takesNode(app.run, command) && keyed(node, target)}
       </span>`;
   });
   // They fold away while none is possible.

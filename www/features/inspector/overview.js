@@ -14,11 +14,11 @@ export const resultWords = (app, { text, outcome }) => `${text} → ${outcome ??
 
 /** @param {App} app */
 export function overview(app) {
-  const { frame, sheet } = app.run;
+  const { frame, descriptor } = app.run;
   /** @param {string} name @param {import("../../core/types.js").Selection} selection */
   const nameCell = (name, selection) =>
     html`<th scope="row">${link(name, () => app.run.select(selection), app.t("timeline.select", { name }))}</th>`;
-  const columns = [app.t("inspector.node"), app.t("inspector.role"), sheet.period, app.t("inspector.badges")];
+  const columns = [app.t("inspector.node"), app.t("inspector.role"), descriptor.period, app.t("inspector.badges")];
   const nodes = frame.nodes.map(
     ({ name, status, view }, node) => html`
       <tr class=${frame.last.touched === node && "touched"}>
@@ -27,7 +27,7 @@ export function overview(app) {
           <span class="role shape-${view.shape}">${view.role}</span>
           ${status === "paused" && html`<span class="role status">${app.t("node.paused")}</span>`}
         </td>
-        <td>${sheet.period && view.period}</td>
+        <td>${descriptor.period && view.period}</td>
         <td class="quiet">${view.badges.join(" · ")}</td>
       </tr>`,
   );
@@ -55,7 +55,7 @@ export function lastAction(app) {
   const { last, cursor } = app.run.frame;
   if (cursor.index === 0) return null;
   const list = (/** @type {string[]} */ ids, /** @type {boolean} */ isMissed) => {
-    const rules = ids.flatMap((id) => app.run.sheet.rules.find((rule) => rule.id === id) ?? []);
+    const rules = ids.flatMap((id) => app.run.descriptor.rules.find((rule) => rule.id === id) ?? []);
     const items = rules.map(
       ({ text, source, without }) =>
         html`<li class=${isMissed ? "missed" : "lit"}><p>${text}</p>${quiet(isMissed ? `${source} · ${without}` : source)}</li>`,

@@ -30,7 +30,7 @@ export function create(host, app) {
       ? app.t("checks.violated", { index: violated.index, ms: formatMs(violated.atMs) })
       : app.t("checks.holds");
     const content = html`
-      <p class="state"><b>${plain(id, app.run.sheet)}</b> · ${state}</p>
+      <p class="state"><b>${plain(id, app.run.descriptor)}</b> · ${state}</p>
       <p>${text}</p>
       ${violated && html`<p class="why">${app.withNames(violated.why)}</p>${buttons(whyButton(app, id), goTo(violated.index))}`}
       ${quiet(source)}`;

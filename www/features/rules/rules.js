@@ -11,7 +11,7 @@ import { reasonOf } from "../../run/reason.js";
 import { rulesOff } from "../../run/rules-off.js";
 import { invariantsOf, runsModule } from "./violation.js";
 
-/** @typedef {import("../../core/types.js").Sheet["rules"][number]} Rule */
+/** @typedef {import("../../core/types.js").Descriptor["rules"][number]} Rule */
 /** @typedef {{rule: string, count: number, at: number[]}} Missed the steps at which a rule would have applied */
 
 addStyles("pages/main/forms.css");
@@ -27,12 +27,12 @@ export function create(host, app) {
   let leading = null;
   app.on(["panel", "open"], () => (leading = null));
   const seek = (/** @type {number} */ index) => () => app.playback.seek(app.run.frame.cursor.branch, index);
-  const namesOf = (/** @type {string[]} */ ids) => ids.map((id) => plain(id, app.run.sheet)).join(app.t("page.and"));
+  const namesOf = (/** @type {string[]} */ ids) => ids.map((id) => plain(id, app.run.descriptor)).join(app.t("page.and"));
   const switchWords = (/** @type {boolean} */ isOn) => app.t(isOn ? "rules.switchOff" : "rules.switchOn");
 
   /** @param {import("../../run/panels.js").PanelRequest} [request] */
   function update(request) {
-    const { sheet, frame, playground, hasSource } = app.run;
+    const { descriptor, frame, playground, hasSource } = app.run;
     const invariants = invariantsOf(app);
     const offCount = frame.rules.filter(({ on }) => !on).length;
     const notable = frame.notableRulesOff ?? 0;
@@ -41,17 +41,17 @@ export function create(host, app) {
       offCount > notable && app.t("rules.offUnneeded", { count: offCount - notable }),
     ].filter(Boolean);
     const changed = rulesOff(app.run).map(({ id }) => id);
-    const state = [sheet.id, changed, invariants.filter(({ violated }) => violated).map(({ id }) => id)].join(" ");
+    const state = [descriptor.id, changed, invariants.filter(({ violated }) => violated).map(({ id }) => id)].join(" ");
     const isNew = state !== lastState;
     lastState = state;
     if (!leading) host.scrollTop = 0;
     const first = (leading ??= changed);
-    const offRules = first.flatMap((id) => sheet.rules.filter((rule) => rule.id === id));
+    const offRules = first.flatMap((id) => descriptor.rules.filter((rule) => rule.id === id));
     /** @type {Missed[]} */
     const missed = playground.missed();
     // A rule is listed under the first invariant that it protects.
     const rulesOf = (/** @type {string | undefined} */ invariant) =>
-      sheet.rules.filter(({ id, protects }) => protects[0] === invariant && !first.includes(id));
+      descriptor.rules.filter(({ id, protects }) => protects[0] === invariant && !first.includes(id));
     const list = (/** @type {Rule[]} */ rules) =>
       html`<ul class="rule-list">${rules.map((rule) =>
         ruleRow(
@@ -66,13 +66,13 @@ export function create(host, app) {
     const section = (/** @type {import("./violation.js").Invariant} */ { id, text, violated }) => {
       const rules = rulesOf(id);
       const also = namesOf(
-        sheet.rules.filter((rule) => rule.protects.includes(id) && !rules.includes(rule)).map((rule) => rule.id),
+        descriptor.rules.filter((rule) => rule.protects.includes(id) && !rules.includes(rule)).map((rule) => rule.id),
       );
       const since =
         violated &&
         link(app.t("checks.violated", { index: violated.index, ms: formatMs(violated.atMs) }), seek(violated.index));
       return html`
-        <details class="guarantee${violated ? " bad" : ""}" .open=${unfold(violated || id === sheet.invariants[0].id, rules)}>
+        <details class="guarantee${violated ? " bad" : ""}" .open=${unfold(violated || id === descriptor.invariants[0].id, rules)}>
           <summary>
             ${icon(violated ? "cross" : "check", 15)}
             <span>${text}<span class="unseen">${app.t(violated ? "timeline.violated" : "checks.holds")}</span></span>
@@ -92,7 +92,7 @@ export function create(host, app) {
     const look = "edge with-icon";
     const view = html`
       <div class="panel rules">
-        ${heading(app.t("rules.heading", { title: sheet.title }), offWords.join(" · ") || app.t("rules.allOn"))}
+        ${heading(app.t("rules.heading", { title: descriptor.title }), offWords.join(" · ") || app.t("rules.allOn"))}
         ${limitWarnings(app)}
         ${offRules.length > 0 && [list(offRules), html`<p class="quiet rules-rest">${app.t("rules.rest")}</p>`]}
         ${repeat(invariants, ({ id }) => id, section)}
@@ -123,7 +123,7 @@ export function create(host, app) {
     const tag = (/** @type {string} */ look, /** @type {string} */ words) =>
       html`<span class="tag ${look}">${words}</span>`;
     const protectedText = (/** @type {string} */ invariant) =>
-      app.run.sheet.invariants.find((one) => one.id === invariant)?.text;
+      app.run.descriptor.invariants.find((one) => one.id === invariant)?.text;
     const consequence = without && html`<p class="rule-without"><b>${app.t("rules.without")}</b>${without}</p>`;
     const more = details(
       [source, protects.length > 0 && html`<span> · ${app.t("rules.protects", { what: namesOf(protects) })}</span>`],
@@ -142,7 +142,7 @@ export function create(host, app) {
         </button>
         <div class="rule-body">
           <b class="rule-name">${namesOf([id])}</b>
-          ${app.run.sheet.names?.[id] && html`<code class="soft">${id}</code>`}
+          ${app.run.descriptor.names?.[id] && html`<code class="soft">${id}</code>`}
           ${isApplied && tag("lit", app.t("rules.applied"))}
           ${isMissed && tag("missed", app.t("rules.missed"))}
           ${!on && tag("off", app.t("rules.isOff"))}

@@ -6,16 +6,16 @@ import { accountOf, reasonOf } from "../../run/reason.js";
 import { rulesOff } from "../../run/rules-off.js";
 
 /** @typedef {import("../../run/app.js").App} App */
-/** @typedef {import("../../core/types.js").Sheet} Sheet */
+/** @typedef {import("../../core/types.js").Descriptor} Descriptor */
 /** @typedef {import("../../core/types.js").Formula} Formula */
-/** @typedef {Sheet["invariants"][number] & {violated: import("../../core/types.js").Check["violated"]}} Invariant */
+/** @typedef {Descriptor["invariants"][number] & {violated: import("../../core/types.js").Check["violated"]}} Invariant */
 /**
  * A rule that would have prevented a violation: the step from which it must be on, and the action at which it would
  * have applied; none if it decides what survives a crash.
  * @typedef {{rule: string, from: number, at: number | null}} Prevention
  */
 /**
- * @typedef {{id: string, invariant: string, why: string, state: string, account: string, rule: Sheet["rules"][number] | undefined,
+ * @typedef {{id: string, invariant: string, why: string, state: string, account: string, rule: Descriptor["rules"][number] | undefined,
  *   prevention: Prevention | undefined, formulas: Formula[]}} Violation `formulas` are those that fail, if no rule was off
  */
 
@@ -23,8 +23,8 @@ import { rulesOff } from "../../run/rules-off.js";
 export const runsModule = ({ run }) => /^protocol \w+ [\w-]/m.test(run.recoveryText) && !run.hasSource;
 
 /** The violated ones come first. @param {App} app @returns {Invariant[]} */
-export function invariantsOf({ run: { sheet, frame } }) {
-  return sheet.invariants
+export function invariantsOf({ run: { descriptor, frame } }) {
+  return descriptor.invariants
     .map((invariant) => ({
       ...invariant,
       violated: frame.checks.find(({ id }) => id === invariant.id)?.violated ?? null,
@@ -38,13 +38,13 @@ export function invariantsOf({ run: { sheet, frame } }) {
  * @returns {Violation}
  */
 export function lastViolation(app) {
-  const { frame, sheet, playground } = app.run;
+  const { frame, descriptor, playground } = app.run;
   const [{ id, text: invariant, violated }] = invariantsOf(app).filter((one) => frame.last.violated.includes(one.id));
   const { why, state } = reasonOf(app, violated);
   /** @type {Prevention | undefined} */
   const prevention = isMoreThere() ? playground.preventions(id)[0] : undefined;
   const off = rulesOff(app.run).map((rule) => rule.id);
-  const rule = sheet.rules.find((one) =>
+  const rule = descriptor.rules.find((one) =>
     prevention ? one.id === prevention.rule : off.includes(one.id) && one.protects.includes(id),
   );
   const formulas =

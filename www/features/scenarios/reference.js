@@ -67,21 +67,21 @@ export function reference(app) {
   /** @param {"kinds" | "timers" | "rules" | "invariants" | "settings"} section @param {string[]} names */
   const vocabulary = (section, names) =>
     names.length > 0 && html`<h4>${app.t(`reference.${section}`)}</h4><p class="words">${codes(names)}</p>`;
-  const { sheet } = app.run;
+  const { descriptor } = app.run;
   const content = [
     quiet(app.t("reference.intro")),
     syntax("header", HEADER),
     syntax("step", STEPS),
     syntax("expect", EXPECTATIONS),
-    vocabulary("kinds", ["Request", "Reply", ...sheet.messages.map(({ name }) => name)]),
+    vocabulary("kinds", ["Request", "Reply", ...descriptor.messages.map(({ name }) => name)]),
     vocabulary(
       "timers",
-      sheet.timers.map(({ name }) => name),
+      descriptor.timers.map(({ name }) => name),
     ),
     /** @type {const} */ (["rules", "invariants", "settings"]).map((section) =>
       vocabulary(
         section,
-        sheet[section].map(({ id }) => id),
+        descriptor[section].map(({ id }) => id),
       ),
     ),
   ];

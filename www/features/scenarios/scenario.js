@@ -98,7 +98,7 @@ export function create(host, app) {
           ${error && whyOf(app, error.thrown)}
         </div>
         ${editorHost}
-        <div>${guard([app.language, app.run.sheet], () => reference(app))}</div>
+        <div>${guard([app.language, app.run.descriptor], () => reference(app))}</div>
       </div>`;
     render(view, host);
   }

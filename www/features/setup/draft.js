@@ -6,7 +6,7 @@ import { attachTranslator } from "../../i18n/i18n.js";
 import { workloadChoices } from "../../run/workloads.js";
 
 /** @typedef {import("../../run/app.js").App} App */
-/** @typedef {import("../../core/types.js").Sheet} Sheet */
+/** @typedef {import("../../core/types.js").Descriptor} Descriptor */
 /** @typedef {import("../../core/types.js").About} About */
 /** @typedef {import("../../core/types.js").Playground} Playground */
 /** @typedef {{value: string, words: string, text?: string}} Choice */
@@ -40,8 +40,8 @@ export class Draft {
     this.app = app;
     this.origin = origin;
     this.translator = playground.translator;
-    /** @type {Sheet} */
-    this.sheet = playground.sheet();
+    /** @type {Descriptor} */
+    this.descriptor = playground.descriptor();
     /** @type {About} */
     this.about = about;
     this.nodes = about.nodes;
@@ -110,7 +110,7 @@ export class Draft {
   /** The scenario. */
   text() {
     const { app, origin, nodes, clients, seed, network } = this;
-    const name = app.t("new.name", { title: this.sheet.title, count: nodes });
+    const name = app.t("new.name", { title: this.descriptor.title, count: nodes });
     const title = { [app.language === "zh" ? "title.zh" : "title"]: name };
     const [settings, rulesOff] = [Object.entries(this.settings), this.keepsOff ? this.rulesOff : []];
     // An absent workload stays the template's, with its rests between requests.

@@ -171,9 +171,9 @@ export async function openNewRun(app, onError, subjectId) {
   }
 
   function settings() {
-    const { sheet, seed } = draft;
-    const fields = sheet.settings.map((setting) =>
-      protocolField(steps, sheet, setting, {
+    const { descriptor, seed } = draft;
+    const fields = descriptor.settings.map((setting) =>
+      protocolField(steps, descriptor, setting, {
         id: `new-setting-${setting.id}`,
         value: draft.settings[setting.id] ?? "",
         commit: (value) => change({ settings: { ...draft.settings, [setting.id]: value } }),
@@ -229,7 +229,7 @@ export async function openNewRun(app, onError, subjectId) {
         </div>
         <div class="new-fields">
           <p id="new-about">${chosenAbout()}</p>
-          ${counter("nodes", draft.sheet.nodes_range[0], draft.sheet.nodes_range[1], meaning)}
+          ${counter("nodes", draft.descriptor.nodes_range[0], draft.descriptor.nodes_range[1], meaning)}
           ${counter("clients", 0, Infinity)}
           ${select("asks", draft.workload, draft.workloads(), (workload) => change({ workload }))}
           ${select("network", draft.network, draft.networks(), (network) => change({ network }))}
@@ -241,9 +241,9 @@ export async function openNewRun(app, onError, subjectId) {
           <label class="new-without" ?hidden=${draft.rulesOff.length === 0}>
             <input type="checkbox" id="new-without" .checked=${live(draft.keepsOff)}
               @change=${withValue((_, { checked }) => change({ keepsOff: checked }))}>
-            <span>${app.t("new.without", { names: draft.rulesOff.map((id) => plain(id, draft.sheet)).join(app.t("page.and")) })}</span>
+            <span>${app.t("new.without", { names: draft.rulesOff.map((id) => plain(id, draft.descriptor)).join(app.t("page.and")) })}</span>
           </label>
-          ${details(app.t("new.settings", { title: draft.sheet.title }), settings())}
+          ${details(app.t("new.settings", { title: draft.descriptor.title }), settings())}
         </div>
       </div>
       <footer>
@@ -266,6 +266,6 @@ export async function openNewRun(app, onError, subjectId) {
 function openModule({ run }) {
   const id = referenceIn(run.recoveryText);
   const untranslated = (/** @type {string} */ text) => ({ en: text, zh: text });
-  const [name, about] = [nameOf(id), run.sheet.source].map(untranslated);
+  const [name, about] = [nameOf(id), run.descriptor.source].map(untranslated);
   return id ? [{ id, protocol: run.about.protocol, name, about }] : [];
 }

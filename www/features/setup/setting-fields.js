@@ -90,12 +90,12 @@ export function switchField(field) {
 /**
  * One of a protocol's own settings.
  * @param {StepWords} words
- * @param {import("../../core/types.js").Sheet} sheet
+ * @param {import("../../core/types.js").Descriptor} descriptor
  * @param {import("../../core/types.js").Setting} setting
  * @param {Omit<Field, "label">} state
  */
-export function protocolField(words, sheet, { id, text, range }, state) {
-  const field = { ...state, label: plain(id, sheet), text };
+export function protocolField(words, descriptor, { id, text, range }, state) {
+  const field = { ...state, label: plain(id, descriptor), text };
   return range.choice
     ? choiceField(field, verbatim(range.choice))
     : numberField(words, field, ...(range.number ?? [0, 0]));

@@ -12,7 +12,7 @@ import { choiceField, numberField, protocolField, seedField, switchField, textFi
 import { createSurvey } from "./survey.js";
 
 /** @typedef {import("../../run/app.js").App} App */
-/** @typedef {import("../../../src/page/types.js").Setup} Setup */
+/** @typedef {import("../../../crates/web/types/types.js").Setup} Setup */
 
 const DURATION_MAX_MS = 1e9;
 
@@ -58,11 +58,11 @@ export function create(host, app) {
   const steps = () => ({ less: app.t("settings.less"), more: app.t("settings.more") });
 
   function protocolFields() {
-    const { sheet, about } = app.run;
-    if (sheet.settings.length === 0) return quiet(app.t("settings.none"));
-    return sheet.settings.map((setting) => {
+    const { descriptor, about } = app.run;
+    if (descriptor.settings.length === 0) return quiet(app.t("settings.none"));
+    return descriptor.settings.map((setting) => {
       const value = about.settings.find(({ id }) => id === setting.id)?.value ?? "";
-      return protocolField(steps(), sheet, setting, bind(`setting-${setting.id}`, `setting.${setting.id}`, value));
+      return protocolField(steps(), descriptor, setting, bind(`setting-${setting.id}`, `setting.${setting.id}`, value));
     });
   }
 
@@ -82,7 +82,7 @@ export function create(host, app) {
   }
 
   function clusterFields() {
-    const [low, high] = app.run.sheet.nodes_range;
+    const [low, high] = app.run.descriptor.nodes_range;
     const field = (/** @type {"nodes" | "clients" | "seed"} */ name) => ({
       ...labelled(name),
       ...bind(`start-${name}`, name, app.run.about[name]),
@@ -135,7 +135,7 @@ export function create(host, app) {
           ${isChanged && button(app.t("settings.takeBack"), () => takeBack(app))}
         </div>
         <div>
-          ${heading(app.t("settings.protocol", { title: app.run.sheet.title }))}${protocolFields()}
+          ${heading(app.t("settings.protocol", { title: app.run.descriptor.title }))}${protocolFields()}
           ${heading(app.t("settings.clientsAsk"))}${workloadFields(setup)}
           ${heading(app.t("settings.cluster"))}${clusterFields()}
           ${heading(app.t("settings.network"))}${networkFields(setup)}

@@ -4,7 +4,7 @@ import { quiet } from "../../ui/components.js";
 import { html, svg } from "../../ui/html.js";
 
 /** @typedef {import("../../run/app.js").App} App */
-/** @typedef {import("../../../src/page/types.js").Survey & {label: string}} Series */
+/** @typedef {import("../../../crates/web/types/types.js").Survey & {label: string}} Series */
 
 const STROKES = [
   { colour: "var(--append)", dashes: "none" },

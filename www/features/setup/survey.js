@@ -9,18 +9,18 @@ import { addStyles } from "../../lib/workers.js";
 import { SERIES_MAX, latencyBars, stalenessChart } from "./survey-charts.js";
 
 /** @typedef {import("../../run/app.js").App} App */
-/** @typedef {{facts: Record<string, string>, source?: string, survey: import("../../../src/page/types.js").Survey}} Measurement */
+/** @typedef {{facts: Record<string, string>, source?: string, survey: import("../../../crates/web/types/types.js").Survey}} Measurement */
 
 const SEEDS = 1000;
 /** Lines of a scenario's header that a survey depends on, beside the protocol and its settings. */
 const CONDITIONS = /^(?:site|rtt|link|waiting|start-clock|without) .*/gm;
 
 /** The conditions of a measurement in words, by name. @param {App} app @param {string} text the scenario */
-function factsOf({ run: { sheet, about } }, text) {
+function factsOf({ run: { descriptor, about } }, text) {
   return {
-    protocol: sheet.title,
+    protocol: descriptor.title,
     nodes: `nodes ${about.nodes}`,
-    ...Object.fromEntries(about.settings.map(({ id, value }) => [`set ${id}`, `${plain(id, sheet)} ${value}`])),
+    ...Object.fromEntries(about.settings.map(({ id, value }) => [`set ${id}`, `${plain(id, descriptor)} ${value}`])),
     network: about.network,
     ...Object.fromEntries((text.match(CONDITIONS) ?? []).map((line) => [line, line])),
   };

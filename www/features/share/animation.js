@@ -53,7 +53,7 @@ export async function animatedSvg(playground, style, colours) {
   const { index: present, length } = playground.cursor();
   const moment = momentOf(playground, style);
   const about = describe(moment, style);
-  const head = titleBlock(about.title, moment.sheet.title, style);
+  const head = titleBlock(about.title, moment.descriptor.title, style);
   const recorded = await recordSteps(playground, style, head);
   for (let count = recorded.length - 1; ;) {
     const { from, to } = stretch(length, present, count);

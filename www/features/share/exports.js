@@ -69,7 +69,7 @@ export function makers(app) {
     picture,
     prepare,
     /** The name of the files, without an ending. */
-    name: () => fileName(app.run.about.title.en ?? "", app.run.sheet.id.replaceAll("_", "-")),
+    name: () => fileName(app.run.about.title.en ?? "", app.run.descriptor.id.replaceAll("_", "-")),
     /** @returns {Theme} that of the page */
     theme: () =>
       getComputedStyle(document.documentElement).colorScheme === "dark" ||
@@ -106,7 +106,7 @@ export function makers(app) {
     async replay(link, onProgress) {
       const options = {
         title: title(),
-        protocol: app.run.sheet.title,
+        protocol: app.run.descriptor.title,
         language: app.language,
         link: link?.startsWith("http") ? link : null,
         colours: { light: coloursOfPage("light"), dark: coloursOfPage("dark") },

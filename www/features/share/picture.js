@@ -19,14 +19,14 @@ import { forStill, withoutInvitations } from "./still-content.js";
 import { stillFigure } from "./still-figure.js";
 
 /**
- * @import { About, Frame, Note, Playground, Selection, Sheet, Words } from "../../core/types.js"
+ * @import { About, Frame, Note, Playground, Selection, Descriptor, Words } from "../../core/types.js"
  * @import { Drawing, Paragraph } from "../../drawing/framing.js"
  * @import { Scene } from "../../drawing/scene.js"
  *
  * @typedef {object} Moment
  * @property {Frame} frame
  * @property {Playground} playground at that frame
- * @property {Sheet} sheet
+ * @property {Descriptor} descriptor
  * @property {About} about
  * @property {import("../../drawing/changes.js").Change[]} [changes] the cells to highlight
  * @property {number} [nowMs] the frame's time by default
@@ -103,7 +103,7 @@ export function momentOf(playground, { view }, { nowMs, note, title } = {}) {
     playground,
     frame,
     about: { ...about, title: title ?? about.title },
-    sheet: playground.sheet(),
+    descriptor: playground.descriptor(),
     view,
     nowMs,
   };
@@ -116,7 +116,7 @@ export function momentOf(playground, { view }, { nowMs, note, title } = {}) {
  * @param {Partial<import("../../drawing/layouts/context.js").Input>} [overrides]
  */
 export function layoutMoment(moment, { width, height, measurer, t, language }, overrides) {
-  const { frame, playground, sheet, about, selection, view, nowMs = frame.cursor.nowMs } = moment;
+  const { frame, playground, descriptor, about, selection, view, nowMs = frame.cursor.nowMs } = moment;
   const figure = figureInView(frame.note ? frame.figure : { ...frame.figure, callouts: [] }, view);
   const preferred = loadedLayouts[figure.arrangement];
   const data = preferred?.query?.({ playground, frame, view, language, isNarrow: width < STAGE.narrowBelow });
@@ -125,7 +125,7 @@ export function layoutMoment(moment, { width, height, measurer, t, language }, o
   const input = {
     frame,
     figure,
-    sheet,
+    descriptor,
     selection,
     next: frame.next,
     data,
@@ -192,7 +192,7 @@ export function stillPicture(playground, style, replacements) {
     const { scene } = figureAt(undefined);
     return { ...about, scene: stack([trimmed(scene), textBlock("caption", [smallPrint(omittedText(scene))], style)]) };
   }
-  const head = titleBlock(about.title, moment.sheet.title, style);
+  const head = titleBlock(about.title, moment.descriptor.title, style);
   /** @type {Omit<Paragraph, "text">} */
   const font = {
     size: CAPTION_SIZE,
@@ -226,11 +226,11 @@ export function describe(moment, style, caption = captionOf(moment, style).text)
 }
 
 /**
- * @param {Pick<Moment, "about"|"sheet">} moment
+ * @param {Pick<Moment, "about"|"descriptor">} moment
  * @param {Style["words"]} words
  */
-export function titleOf({ about, sheet }, words) {
-  return words(about.title) || sheet.title;
+export function titleOf({ about, descriptor }, words) {
+  return words(about.title) || descriptor.title;
 }
 
 /**

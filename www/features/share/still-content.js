@@ -6,7 +6,7 @@ import { flightsAt } from "../../drawing/flights.js";
 import { isOfPresentStep } from "../../drawing/parts/focus.js";
 
 /**
- * @import { Part } from "../../../src/page/picture.js"
+ * @import { Part } from "../../../crates/web/types/picture.js"
  * @import { Flight } from "../../drawing/flights.js"
  * @import { Moment } from "./picture.js"
  */

@@ -5,7 +5,7 @@ import { fieldsOf } from "../../core/fields.js";
 import { notesForm, showEditedTexts, textUndo } from "../../run/text-edits.js";
 
 /**
- * @import { Remark } from "../../../src/page/steps.js"
+ * @import { Remark } from "../../../crates/web/types/steps.js"
  * @import { RunPage } from "../../run/run-page.js"
  * @typedef {{branch: number, index: number, position: number}} NotePlace `position` counts the notes of one step
  */

@@ -7,7 +7,7 @@ import { html, live } from "../../ui/html.js";
 import { writeNote, writeTitle } from "./edits.js";
 
 /**
- * @import { Remark } from "../../../src/page/steps.js"
+ * @import { Remark } from "../../../crates/web/types/steps.js"
  * @import { Key } from "../../locale/keys.js"
  */
 

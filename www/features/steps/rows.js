@@ -5,7 +5,7 @@ import { html } from "../../ui/html.js";
 import { obstacleText } from "./edits.js";
 
 /**
- * @import { ListedNote, Remark, StepRow } from "../../../src/page/steps.js"
+ * @import { ListedNote, Remark, StepRow } from "../../../crates/web/types/steps.js"
  * @import { StepsPanel } from "./steps.js"
  */
 

@@ -14,7 +14,7 @@ import { TextForm } from "./form.js";
 import { rowView } from "./rows.js";
 import { RowWindow } from "./window.js";
 
-/** @import { ListedNote, Remark, StepRow } from "../../../src/page/steps.js" */
+/** @import { ListedNote, Remark, StepRow } from "../../../crates/web/types/steps.js" */
 
 addWords(english, () => import("../../locale/zh.talk.js"));
 ICON_PATHS.bin = "M2.5 4.5h11M6 4.5v-2h4v2M4 4.5l.6 9h6.8l.6-9";

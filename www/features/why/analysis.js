@@ -9,7 +9,7 @@ import { WhyWorker } from "../../core/search/why-worker.js";
 const SLICE_WORK = 1_000_000;
 
 export class Analysis {
-  /** @type {import("../../../src/page/types.js").WhyReport | null} */
+  /** @type {import("../../../crates/web/types/types.js").WhyReport | null} */
   report = null;
   /** @type {"running" | "stopped" | "done" | "failed"} */
   state = "running";

@@ -20,7 +20,7 @@ function emphasised(text, [keyword, ...rest], clause) {
     : [before, html`<mark>${part}</mark>`, after];
 }
 
-/** The line to blame below its conditions, and the values that its handler read. @param {WhyView["app"]} app @param {import("../../../src/page/why.js").WhyCode} code */
+/** The line to blame below its conditions, and the values that its handler read. @param {WhyView["app"]} app @param {import("../../../crates/web/types/why.js").WhyCode} code */
 function codeView(app, { line, lines, values }) {
   // The lanes call a node by its role. A string is the user's text, and stays as it is.
   const named = (/** @type {string} */ value) => (/['"]/.test(value) ? value : app.withNames(value));

@@ -69,7 +69,7 @@ function codeButtons(view) {
   const others = [...steps].filter((step) => step !== run.suspect).sort((one, other) => one - other);
   // A consistency model is checked on the history, by no line of the source.
   const property = view.analysis.report?.property;
-  const hasCode = property === "liveness" || app.run.sheet.invariants.some(({ id }) => id === property);
+  const hasCode = property === "liveness" || app.run.descriptor.invariants.some(({ id }) => id === property);
   const key = view.hasSource ? "why.code" : "why.rules";
   const words = [icon("command", 14), app.t(key, { step: run.suspect })];
   return html`

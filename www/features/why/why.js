@@ -35,7 +35,7 @@ export const prepare = (app) => Promise.all([addStyles("features/why/why.css"), 
 export class WhyView {
   /** The search for an escape, or its failure. @type {{key: "why.escaping" | "why.noEscape", step: number} | null} */
   notice = null;
-  /** @type {import("../../../src/page/why.js").WhyDiagram | null} */
+  /** @type {import("../../../crates/web/types/why.js").WhyDiagram | null} */
   diagram = null;
   isEnded = false;
   #host = h("section", { id: "why", tabindex: -1, hidden: true });
@@ -234,7 +234,7 @@ export class WhyView {
       if (analysis.state !== "done" || !analysis.hasChart) return;
     }
     const markup = await analysis.translated("picture", { run: this.runIndex }, (text) => analysisText(app, text));
-    const name = fileName(app.words(app.run.about.title), app.run.sheet.id);
+    const name = fileName(app.words(app.run.about.title), app.run.descriptor.id);
     saveFile(`${name}-why.svg`, new Blob([markup], { type: "image/svg+xml" }));
   }
 
@@ -243,7 +243,7 @@ export class WhyView {
     if (!this.#playBranch(step)) this.#findEscape(step).catch(this.analysis.fail);
   }
 
-  /** @param {import("../../../src/page/why.js").Remedy} remedy */
+  /** @param {import("../../../crates/web/types/why.js").Remedy} remedy */
   replayWith({ rule, from, outcome }) {
     if (this.#playBranch(null)) return;
     this.app.guard(() => {

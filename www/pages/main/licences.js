@@ -8,7 +8,7 @@ import { textOf } from "../../lib/files.js";
 export function licences(page) {
   const text = h("pre", { lang: "en" });
   const ontoggle = async () => {
-    text.textContent = await textOf("pkg/modules/LICENSES.txt").catch((error) => whyOf(page, error));
+    text.textContent = await textOf("pkg/THIRD-PARTY-LICENSES.txt").catch((error) => whyOf(page, error));
     text.parentElement?.scrollIntoView({ block: "nearest" });
   };
   return h("details", { class: "licences", ontoggle }, h("summary", null, page.t("help.licences")), text);

@@ -15,10 +15,10 @@ import { gallery, newRun } from "./dialogs.js";
  * @param {(error: import("../../core/types.js").CoreError) => void} onError
  */
 export function openRunMenu(app, button, controls, onError) {
-  const { about, sheet, frame, scenarioId } = app.run;
+  const { about, descriptor, frame, scenarioId } = app.run;
   const { branch, branches } = frame.cursor;
   const cut = () => standBelow(openPartitionForm(app, anchorOf(button), controls), button);
-  const canRequest = about.clients > 0 && sheet.operations.length > 0;
+  const canRequest = about.clients > 0 && descriptor.operations.length > 0;
   const rows = [
     canRequest && { label: app.t("run.request"), icon: "person", run: () => askAsClient(app, controls) },
     about.nodes > 1 && { label: app.t("bar.cut"), icon: "cut", run: cut },

@@ -35,10 +35,10 @@ export function createRunName(host, app, overlays, controls, onError) {
     fill(undo, icon("restart", 14), app.t("userAction.undo"));
     undo.title = app.t("userAction.undoHint");
     showUndo();
-    if (!app.run.sheet) return;
+    if (!app.run.descriptor) return;
     const name =
       app.words(app.lesson.title ?? app.run.about.title) || app.t("header.unnamed", { nodes: app.run.about.nodes });
-    protocol.textContent = app.words(app.lesson.chapter) || app.run.sheet.title;
+    protocol.textContent = app.words(app.lesson.chapter) || app.run.descriptor.title;
     title.textContent = name;
     asks.textContent = `${app.t("header.run")}: `;
     chooser.title = name;

@@ -137,7 +137,8 @@ class Steps {
 const known = new WeakMap();
 
 /**
- * The steps of a recording's events so far. Whoever reads a long file asks after each piece, so that opening it is quick.
+ * The steps of a recording's events so far. Whoever reads a long file asks after each piece, so that opening it is
+ * quick.
  * @param {import("./run.js").OwnRun} run
  * @param {Recording} recording
  */
@@ -171,8 +172,8 @@ export function diagramSource(run) {
         });
         return (frame = { ...stageFrame, cursor, messages: Int32Array.from(messages) });
       },
-      get sheet() {
-        return run.sheet;
+      get descriptor() {
+        return run.descriptor;
       },
       get selection() {
         return run.selection;

@@ -3,7 +3,7 @@
 import { CLIENT_BASE } from "../../core/types.js";
 
 /**
- * @import { Picture, Tile, Trace } from "../../../src/page/picture.js"
+ * @import { Picture, Tile, Trace } from "../../../crates/web/types/picture.js"
  * @import { Frame as CoreFrame, NodeState } from "../../core/types.js"
  * @typedef {Omit<CoreFrame, "nodes"> & {nodes: (NodeState & {activity: string})[]}} Frame
  */

@@ -76,7 +76,7 @@ export class OwnRun extends Page {
   next = null;
   /** @type {Frame} */
   frame = /** @type {any} */ (null);
-  sheet = { title: "", period: "", operations: [], timers: [] };
+  descriptor = { title: "", period: "", operations: [], timers: [] };
 
   #flights = new Flights();
 
@@ -260,7 +260,7 @@ export class OwnRun extends Page {
     const { nodes } = recording;
     const cards = nodes.map((name) => this.#card(name));
     const period = cards.some((card) => card.view.period > 0) ? this.t("programs.term") : "";
-    this.sheet = { ...this.sheet, title: recording.header.workload ?? "", period };
+    this.descriptor = { ...this.descriptor, title: recording.header.workload ?? "", period };
     this.frame = /** @type {any} */ ({
       cursor: { branch: 0, index: this.index, length: recording.events.length, nowMs: state.nowMs, branches: 1 },
       nodes: cards,

@@ -4,7 +4,7 @@ import { fieldsOf } from "../../core/fields.js";
 import { h } from "../../lib/dom.js";
 import { note, openMenu } from "../../ui/popover.js";
 
-/** @import { OpenChoice } from "../../../src/page/types.js" */
+/** @import { OpenChoice } from "../../../crates/web/types/types.js" */
 
 /**
  * @param {import("./controls.js").StageControls} controls

@@ -34,10 +34,10 @@ export function openClientForm(controls, client) {
 
 /** @param {RunPage} app @param {number} client @param {import("../../ui/popover.js").Anchor} anchor */
 function openForm(app, client, anchor) {
-  const { frame, sheet, about } = app.run;
+  const { frame, descriptor, about } = app.run;
   const title = app.t("client.title", { name: frame.clients[client].name });
   const body =
-    sheet.operations.length === 0
+    descriptor.operations.length === 0
       ? [note(app.t("client.noOperations"))]
       : [requestForm(app, client), about.workloads.length > 0 && app.panels && workloadSwitch(app)];
   return openPanel(anchor, { title, className: "pop-form" }, [

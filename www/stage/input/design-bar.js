@@ -8,7 +8,7 @@ import { prefersReducedMotion } from "../../lib/theme.js";
 import { offerChoice, offerInitialChoice } from "./choices.js";
 import { addTextFields } from "./text-fields.js";
 
-/** @import { DesignView, Lasso } from "../../../src/page/types.js" */
+/** @import { DesignView, Lasso } from "../../../crates/web/types/types.js" */
 
 /** The height in pixels of each step of a loop on a phone, and the most steps that a figure shows together. */
 const SCROLL = { step: 44, steps: 64 };
@@ -50,9 +50,9 @@ export async function addDesignBar(controls) {
 
   /** @param {number} node @param {number} command */
   function actionButton(node, command) {
-    const { name, text } = run.sheet.commands[command];
+    const { name, text } = run.descriptor.commands[command];
     const act = () => run.act({ type: "command", node, command, argument: node });
-    return nodeButton(node, command, plain(name, run.sheet), text, act);
+    return nodeButton(node, command, plain(name, run.descriptor), text, act);
   }
 
   /** @param {DesignView["initial"][number]} choice */
@@ -162,13 +162,13 @@ export async function addDesignBar(controls) {
     loop.hidden = !lasso;
     const forms = frame.figure?.commands ?? [];
     // Without actions or clients, only a command starts a run.
-    if (!forms.includes("action") && run.sheet.operations.length === 0) design.actions = plainCommands(frame);
+    if (!forms.includes("action") && run.descriptor.operations.length === 0) design.actions = plainCommands(frame);
     actions.hidden = stage.watched || !(forms.includes("action") || design.actions.length + design.initial.length > 0);
     output.hidden = !seen.hasOutput;
     if (lasso) whenChanged(loop, lasso, () => showLoop(lasso));
     loop.classList.toggle("is-looping", isLooping);
     actions.classList.toggle("invites", !frame.next && frame.messages.length === 0);
-    whenChanged(actions, [design.actions, design.initial, design.roles, run.sheet.commands], () => showActions(design));
+    whenChanged(actions, [design.actions, design.initial, design.roles, run.descriptor.commands], () => showActions(design));
     whenChanged(output, design, () => showOutput(design));
     follow(lasso);
   }

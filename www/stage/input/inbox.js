@@ -8,10 +8,10 @@ import { KIND_REPLY, KIND_REQUEST, MESSAGE, MESSAGE_STRIDE } from "../../core/ty
  *   | {type: "timer", node: number, timer: number, name: string, dueMs: number}} InboxItem
  */
 
-/** The colour and outline of a kind of message. @param {import("../../core/types.js").Sheet} sheet @param {number} kind */
-function lookOf(sheet, kind) {
+/** The colour and outline of a kind of message. @param {import("../../core/types.js").Descriptor} descriptor @param {number} kind */
+function lookOf(descriptor, kind) {
   if (kind === KIND_REQUEST || kind === KIND_REPLY) return { tone: "client", reply: kind === KIND_REPLY };
-  return sheet.messages[kind] ?? { tone: "control", reply: false };
+  return descriptor.messages[kind] ?? { tone: "control", reply: false };
 }
 
 /**
@@ -30,7 +30,7 @@ export function inboxes(app) {
   const { messages, nodes } = app.run.frame;
   for (let at = 0; at < messages.length; at += MESSAGE_STRIDE) {
     if (messages[at + MESSAGE.lost]) continue;
-    const look = lookOf(app.run.sheet, messages[at + MESSAGE.kind]);
+    const look = lookOf(app.run.descriptor, messages[at + MESSAGE.kind]);
     add(messages[at + MESSAGE.to], {
       type: "message",
       id: messages[at],

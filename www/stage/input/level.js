@@ -7,7 +7,7 @@ import { closePopover, closing, note, openPanel, popTitle } from "../../ui/popov
 import { VerdictTable } from "../../ui/verdict-table.js";
 
 /**
- * @import { AnomalyCell, LevelRow } from "../../../src/page/levels.js"
+ * @import { AnomalyCell, LevelRow } from "../../../crates/web/types/levels.js"
  * @import { RunPage } from "../../run/run-page.js"
  * @import { Entry } from "../../ui/verdict-table.js"
  * @typedef {{levelRow(level: number): LevelRow | null}} Rows

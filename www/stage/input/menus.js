@@ -78,7 +78,7 @@ export function messageRow(app, id) {
  * @param {Anchor} anchor
  */
 export function openTimerMenu(app, node, timer, anchor) {
-  const words = app.run.sheet.timers[timer];
+  const words = app.run.descriptor.timers[timer];
   // A timer without a docstring is described by its name.
   const isName = words?.text.toLowerCase() === `${words?.name.replace(/[-_]/g, " ").toLowerCase()}.`;
   openMenu(

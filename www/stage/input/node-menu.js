@@ -118,9 +118,9 @@ function otherItems(app, node, isByzantine) {
 
 /** The protocol's commands. @param {RunPage} app @param {number} node @returns {MenuItem[]} */
 function commands(app, node) {
-  const { sheet } = app.run;
-  return sheet.commands.flatMap(({ name, text }, command) => {
-    const label = sheet.names?.[name] ?? name;
+  const { descriptor } = app.run;
+  return descriptor.commands.flatMap(({ name, text }, command) => {
+    const label = descriptor.names?.[name] ?? name;
     const action = { type: "command", node, command };
     if (takesNode(app.run, command)) return targetRows(app, label, text, action);
     return possible([actionRow(app, label, "command", { ...action, argument: node })]);

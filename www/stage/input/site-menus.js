@@ -8,7 +8,7 @@ import { endpointId, endpointName } from "../../run/names.js";
 import { closePopover, closing, note, openMenu, openPanel, popTitle } from "../../ui/popover.js";
 
 /**
- * @import { SitesView } from "../../../src/page/sites.js"
+ * @import { SitesView } from "../../../crates/web/types/sites.js"
  * @import { RunPage } from "../../run/run-page.js"
  * @import { Anchor, MenuRow } from "../../ui/popover.js"
  */

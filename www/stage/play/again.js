@@ -4,7 +4,7 @@ import { h, icon } from "../../lib/dom.js";
 import { setText } from "./text.js";
 
 /**
- * @import { PlayView } from "../../../src/page/play.js"
+ * @import { PlayView } from "../../../crates/web/types/play.js"
  * @import { RunPage } from "../../run/run-page.js"
  */
 

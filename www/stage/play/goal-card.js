@@ -108,7 +108,7 @@ export class GoalCard {
     const { app } = this;
     const on = app.run.frame.rules.some((other) => other.id === rule && !other.on);
     const onclick = closing(() => app.run.act({ type: "rule", rule, on }));
-    const label = app.t(on ? "play.ruleOn" : "play.ruleOff", { name: plain(rule, app.run.sheet) });
+    const label = app.t(on ? "play.ruleOn" : "play.ruleOff", { name: plain(rule, app.run.descriptor) });
     return h("button", { type: "button", class: "edge", onclick }, label);
   }
 

@@ -6,7 +6,7 @@ import { suspendWhileAiming } from "./aim.js";
 import { setText } from "./text.js";
 
 /**
- * @import { PlayView } from "../../../src/page/play.js"
+ * @import { PlayView } from "../../../crates/web/types/play.js"
  * @import { RunPage } from "../../run/run-page.js"
  */
 

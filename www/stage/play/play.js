@@ -14,7 +14,7 @@ import { Solution } from "./solution.js";
 import { setText } from "./text.js";
 import { Ticks } from "./ticks.js";
 
-/** @import { PlayView } from "../../../src/page/play.js" */
+/** @import { PlayView } from "../../../crates/web/types/play.js" */
 
 addWords(english, () => import("../../locale/zh.play.js"));
 

@@ -3,7 +3,7 @@
 import { done, keepDone } from "../../run/course-progress.js";
 
 /**
- * @typedef {import("../../../src/page/play.js").GoalView} Goal
+ * @typedef {import("../../../crates/web/types/play.js").GoalView} Goal
  * @typedef {"open" | "shown" | "earned" | "earlier"} GoalState a goal is "shown" if the run reaches it without the user
  * @typedef {Goal & {state: GoalState, isNew: boolean}} TickedGoal `isNew` in the update that earns the tick
  */

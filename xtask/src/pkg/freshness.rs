@@ -7,38 +7,36 @@ use anyhow::{Result, ensure};
 use hmac_sha256::Hash;
 use std::collections::BTreeSet;
 
-use super::{Files, is_compiled, make, make_page, read};
+use super::{Files, compile, is_compiled, make, make_page, read};
+use crate::modules;
 use crate::project::Project;
 use crate::subjects::Subjects;
 
 /// The file in pkg/ with the checksum.
 pub const CHECKSUM: &str = "checksum.txt";
 
-/// All that can change a compiled file, as pathspecs of git.
-const SOURCES: &[&str] = &[
-    "Cargo.*",
-    crate::modules::LICENCES,
-    "rust-toolchain.toml",
+/// The file in pkg/ that lists the sources which the compiler read. So the command line, the tests and
+/// whatever else is not compiled for the browser can change without a rebuild.
+pub const SOURCES: &str = "sources.txt";
+
+/// The files that decide how those sources are compiled, as pathspecs of git.
+const RECIPE: &[&str] = &[
+    "Cargo.lock",
+    "Cargo.toml",
+    "crates/*/Cargo.toml",
     "package-lock.json",
-    "src",
-    "crates",
-    "modules",
+    "rust-toolchain.toml",
+    "xtask/optimise.mjs",
+    "xtask/splitter",
     "xtask/src/modules.rs",
     "xtask/src/paths.rs",
-    "xtask/src/pkg.rs",
-    "xtask/src/split*",
-    "xtask/optimise.mjs",
-    ":!src/cli",
-    ":!src/main.rs",
-    ":!src/testing.rs",
-    ":!crates/cluster",
-    ":!crates/language/stubs",
-    ":!crates/programs",
-    ":(exclude,glob)crates/*/tests/**",
-    ":!*.md",
-    ":!*/subject.json",
-    ":!*/zh.json",
+    "xtask/src/pkg/compile.rs",
+    "xtask/src/pkg/stamp.rs",
+    ":!*/tests.rs",
 ];
+
+/// Clippy keeps a file's tests at its end, so they do not move the lines that panic messages name.
+const INLINE_TESTS: &str = "\n#[cfg(test)]\nmod tests {";
 
 /// Derives the lists of subjects and bundles the page again, and compares the checksum of the compiled files.
 pub fn check(project: &Project) -> Result<()> {
@@ -47,14 +45,14 @@ pub fn check(project: &Project) -> Result<()> {
         .retain(|path, fresh| !project.shell.read_binary_file(path).is_ok_and(|old| old == *fresh));
     ensure!(lists.is_empty(), "outdated: {}", Vec::from_iter(lists.into_keys()).join(", "));
     let mut fresh = make_page(project)?;
-    fresh.insert(CHECKSUM.to_owned(), checksum(&sources(project)?, &fresh));
+    fresh.insert(CHECKSUM.to_owned(), checksum(&candidates(project)?, &fresh));
     compare(&read(project)?, &fresh)
 }
 
 /// True if the compiled files of pkg/ were built from the present sources.
 pub fn is_compiled_from_sources(project: &Project) -> Result<bool> {
     let package = read(project)?;
-    Ok(package.get(CHECKSUM) == Some(&checksum(&sources(project)?, &package)))
+    Ok(package.get(CHECKSUM) == Some(&checksum(&candidates(project)?, &package)))
 }
 
 /// Builds everything again and compares it byte for byte.
@@ -62,16 +60,54 @@ pub fn check_rebuild(project: &Project) -> Result<()> {
     compare(&read(project)?, &make(project)?)
 }
 
-/// The sources of the compiled files, without those that git ignores.
-pub fn sources(project: &Project) -> Result<Files> {
-    let read = |name: String| Ok((name.clone(), project.shell.read_binary_file(name)?));
-    project.files(SOURCES)?.into_iter().map(read).collect()
+/// Every file that a build might read, without inline tests.
+pub fn candidates(project: &Project) -> Result<Files> {
+    let read =
+        |name: String| Ok((name.clone(), without_tests(project.shell.read_binary_file(name)?)));
+    let names = project.files(RECIPE)?.into_iter().chain(project.files(&["src", "crates"])?);
+    names.map(read).collect()
+}
+
+fn without_tests(mut source: Vec<u8>) -> Vec<u8> {
+    let start = str::from_utf8(&source).ok().and_then(|text| text.find(INLINE_TESTS));
+    source.truncate(start.unwrap_or(source.len()));
+    source
+}
+
+/// The content of the file `SOURCES` for the last build, from the lists that Cargo writes for `make`.
+pub fn list_of_sources(project: &Project, candidates: &Files) -> Result<Vec<u8>> {
+    let mut names = BTreeSet::from_iter(project.files(RECIPE)?);
+    let libraries = ["web.d", "traces.d"].map(|name| compile::linked(project).join(name));
+    for list in libraries.into_iter().chain(modules::dependency_lists(project)) {
+        for path in prerequisites(&project.shell.read_file(list)?) {
+            let path = std::fs::canonicalize(path)?;
+            let Ok(name) = path.strip_prefix(project.root.canonicalize()?) else { continue };
+            let name = name.to_string_lossy().replace('\\', "/");
+            // The files of pkg/ that the compiler reads are results themselves.
+            if !name.starts_with("pkg/") && !path.starts_with(project.target.canonicalize()?) {
+                ensure!(
+                    candidates.contains_key(&name),
+                    "{name} is compiled, but not in src/ or crates/"
+                );
+                names.insert(name);
+            }
+        }
+    }
+    Ok(String::from_iter(names.into_iter().map(|name| name + "\n")).into_bytes())
+}
+
+/// The paths after the colon of a Makefile's rule, in which a backslash escapes a space.
+fn prerequisites(rule: &str) -> Vec<String> {
+    let (_, paths) = rule.split_once(": ").unwrap_or_default();
+    paths.replace("\\ ", "\0").split_whitespace().map(|path| path.replace('\0', " ")).collect()
 }
 
 /// The content of the file `CHECKSUM`.
-pub fn checksum(sources: &Files, package: &Files) -> Vec<u8> {
+pub fn checksum(candidates: &Files, package: &Files) -> Vec<u8> {
+    let list = String::from_utf8_lossy(package.get(SOURCES).map_or(&[], Vec::as_slice));
+    let sources = list.lines().filter_map(|name| candidates.get_key_value(name));
     let mut hash = Hash::new();
-    for (name, content) in sources.iter().chain(package.iter().filter(|it| is_compiled(it.0))) {
+    for (name, content) in sources.chain(package.iter().filter(|it| is_compiled(it.0))) {
         hash.update(format!("{name} {}\n", content.len()));
         hash.update(content);
     }
@@ -104,28 +140,40 @@ mod tests {
     }
 
     #[test]
-    fn the_checksum_covers_sources_and_compiled_files_but_no_bundle() {
-        let of = |source, module, bundle| {
-            let package = files([("part_qr.wasm", module), ("page/main.js", bundle)]);
-            checksum(&files([("src/lib.rs", source)]), &package)
+    fn the_checksum_covers_listed_sources_and_compiled_files_but_no_bundle() {
+        let of = |source, unlisted, module, bundle| {
+            let package =
+                [(SOURCES, "src/lib.rs\n"), ("part_qr.wasm", module), ("page/main.js", bundle)];
+            checksum(&files([("src/lib.rs", source), ("src/other.rs", unlisted)]), &files(package))
         };
-        assert_ne!(of("a", "a", "a"), of("b", "a", "a"));
-        assert_ne!(of("a", "a", "a"), of("a", "b", "a"));
-        assert_eq!(of("a", "a", "a"), of("a", "a", "b"));
+        assert_ne!(of("a", "a", "a", "a"), of("b", "a", "a", "a"));
+        assert_ne!(of("a", "a", "a", "a"), of("a", "a", "b", "a"));
+        assert_eq!(of("a", "a", "a", "a"), of("a", "b", "a", "b"));
     }
 
     #[test]
-    fn the_sources_are_those_of_the_core() {
-        let sources = sources(&Project::open().unwrap()).unwrap();
-        for pattern in SOURCES.iter().filter(|pattern| !pattern.starts_with(':')) {
-            let start = pattern.trim_end_matches('*');
-            assert!(sources.keys().any(|name| name.starts_with(start)), "{pattern}");
+    fn tests_and_the_command_line_are_no_sources() {
+        let list = Project::open().unwrap().shell.read_file(format!("pkg/{SOURCES}")).unwrap();
+        let has = |part: &str| list.lines().any(|name| name.contains(part));
+        for part in [
+            "raft/election.rs",
+            "web/types/types.d.ts",
+            "raft-rs/src/",
+            "traces/src/",
+            "Cargo.lock",
+        ] {
+            assert!(has(part), "{part}");
         }
-        assert!(sources.contains_key("src/page/types.d.ts"));
-        assert!(!sources.contains_key("src/cli/mod.rs"));
-        assert!(
-            !sources.keys().any(|name| name.starts_with("subjects/") || name.ends_with("zh.json"))
-        );
+        for part in ["tests.rs", "/tests/", "src/bin/", "src/api/", "zh.json", "programs/src/"] {
+            assert!(!has(part), "{part}");
+        }
+        let tested = format!("fn a() {{}}\n{INLINE_TESTS}\n}}\n");
+        assert_eq!(without_tests(tested.into()), b"fn a() {}\n");
+    }
+
+    #[test]
+    fn a_folder_may_have_spaces() {
+        assert_eq!(prerequisites("/a\\ b/web.wasm: /a\\ b/c.rs /d.rs\n"), ["/a b/c.rs", "/d.rs"]);
     }
 
     #[test]

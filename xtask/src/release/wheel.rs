@@ -5,7 +5,7 @@ use anyhow::{Result, bail, ensure};
 use std::path::{Path, PathBuf};
 use xshell::{Shell, cmd};
 
-use crate::modules::LICENCES;
+use crate::pkg::LICENCES;
 use crate::project::Project;
 use crate::setup;
 

@@ -1,4 +1,4 @@
-//! The Python models for src/protocols/written/examples.rs: compiled in natively, fetched in the page.
+//! The Python models for src/protocols/python/examples.rs: compiled in natively, fetched in the page.
 
 use anyhow::{Result, ensure};
 use std::collections::BTreeMap;
@@ -13,7 +13,7 @@ pub const FETCHED: &str = "subjects";
 /// The file that the page fetches with the interpreter: the two tables, and the default model.
 pub const INDEX: &str = "index";
 /// A name and a checksum for each model of each release. Stored links carry those versions' source code.
-const RELEASED: &str = "subjects/released.txt";
+const RELEASED: &str = "content/subjects/released.txt";
 
 /// The Python subjects in the order of that record. Stored scenarios that name no model mean its first.
 fn models<'a>(released: &str, subjects: &'a Subjects) -> Vec<&'a Subject> {
@@ -63,7 +63,7 @@ pub fn for_page(shell: &Shell, subjects: &Subjects) -> Result<Files> {
     downloads.into_iter().map(|(name, files)| Ok((name, serde_json::to_vec(&files)?))).collect()
 }
 
-/// The files of subjects/generated/.
+/// The files of src/generated/.
 pub fn for_native(shell: &Shell, subjects: &Subjects) -> Result<Files> {
     let models = models(&shell.read_file(RELEASED)?, subjects);
     let row = |Subject { id, folder, declaration, .. }: &Subject| {
@@ -78,9 +78,10 @@ pub fn for_native(shell: &Shell, subjects: &Subjects) -> Result<Files> {
         )
     };
     let rows = String::from_iter(models.into_iter().map(row));
-    let examples = format!("// {}\n[\n{rows}]\n", notice("the folders of subjects/"));
+    let examples = format!("// {}\n[\n{rows}]\n", notice("the folders of content/subjects/"));
     let tables =
         core_files(shell, subjects)?.into_iter().filter(|(name, _)| name.ends_with(".txt"));
-    let file = |(name, text): (String, String)| (format!("subjects/generated/{name}"), text.into());
-    Ok(tables.chain([("examples.rs".to_owned(), examples)]).map(file).collect())
+    let file =
+        |(name, text): (String, String)| (format!("src/generated/python_{name}"), text.into());
+    Ok(tables.chain([("models.rs".to_owned(), examples)]).map(file).collect())
 }

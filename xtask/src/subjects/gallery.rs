@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::declaration::{DESIGNS, Declaration, Family};
 use super::{Subject, Subjects, notice};
 
-/// The content of words/terms.json.
+/// The content of pkg/words/terms.json.
 pub fn index(Subjects { all, gallery }: &Subjects) -> Result<String> {
     let members = |family: &str| {
         let members = all.iter().filter(|subject| subject.declaration.family == family);
@@ -16,7 +16,7 @@ pub fn index(Subjects { all, gallery }: &Subjects) -> Result<String> {
         |it: &Family| json!({ "name": it.name, "said": it.said, "subjects": members(&it.id) });
     let own_terms = all.iter().flat_map(|subject| &subject.declaration.terms);
     let mut index = Value::from(gallery.others.clone());
-    index["//"] = notice("subjects/gallery.json and each subject.json").into();
+    index["//"] = notice("content/subjects/gallery.json and each subject.json").into();
     index["families"] = gallery.families.iter().map(family).collect();
     index["designs"] = members(DESIGNS).into();
     index["terms"] = json!(Vec::from_iter(gallery.terms.iter().chain(own_terms)));

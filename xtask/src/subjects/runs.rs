@@ -5,7 +5,6 @@ use xshell::Shell;
 
 use super::declaration::UNLISTED;
 use super::{Subject, names_in, read_text};
-use crate::pkg::Files;
 
 /// Gives each subject the scenarios that name it: first those of its field `runs`, then the others by name.
 pub fn assign(shell: &Shell, subjects: &mut [Subject]) -> Result<()> {
@@ -24,7 +23,7 @@ pub fn assign(shell: &Shell, subjects: &mut [Subject]) -> Result<()> {
                 Some(subject) => bail!("{path}: expected in scenarios/{}/", subject.run_folder()),
                 None => bail!(
                     "{path}: “protocol {named}” names no subject; expected a built-in protocol, or \
-                     “protocol written NAME” with a folder subjects/NAME/"
+                     “protocol written NAME” with a folder content/subjects/NAME/"
                 ),
             }
         }
@@ -43,13 +42,13 @@ pub fn assign(shell: &Shell, subjects: &mut [Subject]) -> Result<()> {
     Ok(())
 }
 
-/// The files `ORDER` and `UNLISTED` of the folders of scenarios/.
-pub fn lists(subjects: &[Subject]) -> Files {
-    let mut files = Files::new();
-    for subject in subjects {
-        let name = if subject.declaration.family == UNLISTED { "UNLISTED" } else { "ORDER" };
-        let list = files.entry(format!("scenarios/{}/{name}", subject.run_folder())).or_default();
-        list.extend(subject.runs.iter().flat_map(|run| run.bytes().chain([b'\n'])));
-    }
-    files
+/// The id of each scenario, and whether the gallery lists it: by folder, with the listed ones first.
+pub fn ordered(subjects: &[Subject]) -> Vec<(String, bool)> {
+    let mut subjects =
+        Vec::from_iter(subjects.iter().map(|it| (it, it.declaration.family != UNLISTED)));
+    subjects.sort_by_key(|(subject, is_listed)| (subject.run_folder(), !is_listed));
+    let runs = subjects.into_iter().flat_map(|(subject, is_listed)| {
+        subject.runs.iter().map(move |run| (format!("{}/{run}", subject.run_folder()), is_listed))
+    });
+    runs.collect()
 }

@@ -10,18 +10,18 @@ const CHECKOUT: [(&str, &str); 15] = [
         GALLERY,
         r#"{"families": [{"id": "time", "name": {"en": "T", "zh": "时"}, "said": []}], "terms": []}"#,
     ),
-    ("modules/README.md", ""),
-    ("words/zh/sentence.json", "{}"),
-    ("words/zh/common.json", r#"{"words": {"yes": "是"}}"#),
-    ("src/protocols/written/zh.json", r#"{"words": {"line": "行"}}"#),
-    ("subjects/released.txt", "old 00000001\n"),
-    ("subjects/archive/old/model.py", "memory(a = 0)\n"),
-    ("subjects/archive/old/subject.json", "\u{feff}{\"family\": \"unlisted\"}\r\n"),
-    ("subjects/echo/model.py", "123456789\n"),
-    ("subjects/echo/subject.json", ECHO),
-    ("subjects/echo/zh.json", r#"{"words": {"repeats": "重复", "yes": "是"}}"#),
+    ("crates/modules/README.md", ""),
+    ("content/words/zh/sentence.json", "{}"),
+    ("content/words/zh/common.json", r#"{"words": {"yes": "是"}}"#),
+    ("src/protocols/python/zh.json", r#"{"words": {"line": "行"}}"#),
+    ("content/subjects/released.txt", "old 00000001\n"),
+    ("content/subjects/archive/old/model.py", "memory(a = 0)\n"),
+    ("content/subjects/archive/old/subject.json", "\u{feff}{\"family\": \"unlisted\"}\r\n"),
+    ("content/subjects/echo/model.py", "123456789\n"),
+    ("content/subjects/echo/subject.json", ECHO),
+    ("content/subjects/echo/zh.json", r#"{"words": {"repeats": "重复", "yes": "是"}}"#),
     (
-        "subjects/echo/counterexamples.txt",
+        "content/subjects/echo/counterexamples.txt",
         "# A remark.\nr | h | q | p | 2\n== larger\ns | h | q | p | 9\n",
     ),
     ("scenarios/written/a.txt", "protocol written echo\n"),
@@ -45,18 +45,19 @@ fn a_folder_and_its_runs_reach_every_list() {
     let files = derived(&[]).unwrap();
     let text = |path: &str| str::from_utf8(&files[path]).unwrap();
     let json = |path| serde_json::from_str::<serde_json::Value>(text(path)).unwrap();
-    assert_eq!(text("scenarios/written/ORDER"), "b\na\n");
-    assert_eq!(text("scenarios/written/UNLISTED"), "c\n");
+    assert!(text("src/generated/listed_scenarios.txt").ends_with("edit.\nwritten/b\nwritten/a\n"));
     assert_eq!(json("words/terms.json")["families"][0]["subjects"][0]["id"], "echo");
     assert_eq!(json("words/terms.json")["terms"][0]["said"][0], "parrot");
     assert_eq!(
         json("words/zh/written.json")["words"].to_string(),
         r#"{"line":"行","repeats":"重复"}"#
     );
-    let examples = text("subjects/generated/examples.rs");
+    let examples = text("src/generated/python_models.rs");
     assert!(examples.contains(r#"Gallery, source: include_str!("../../subjects/echo/model.py")"#));
     assert!(examples.contains(r#"Unlisted, source: include_str!("../../subjects/archive/old/"#));
-    assert!(text("subjects/generated/versions.txt").ends_with(" 00000001\necho listed cbf43926\n"));
+    assert!(
+        text("src/generated/python_versions.txt").ends_with(" 00000001\necho listed cbf43926\n")
+    );
     let rows = "written echo | r | h | q | p | 2\n== larger\nwritten echo | s | h | q | p | 9\n";
     assert!(text(COUNTEREXAMPLES[1]).ends_with(rows));
     assert!(!text(COUNTEREXAMPLES[0]).contains("echo"));
@@ -68,12 +69,12 @@ fn a_folder_and_its_runs_reach_every_list() {
 fn a_part_follows_its_subject_and_has_no_tile() {
     let part = r#"{"family": "part", "of": "echo", "name": {"en": "Again", "zh": "再次"}}"#;
     let files = derived(&[
-        ("subjects/again/model.py", ""),
-        ("subjects/again/subject.json", part),
+        ("content/subjects/again/model.py", ""),
+        ("content/subjects/again/subject.json", part),
         ("scenarios/written/0.txt", "protocol written again\n"),
     ])
     .unwrap();
-    assert_eq!(files["scenarios/written/ORDER"], b"b\na\n0\n");
+    assert!(files["src/generated/listed_scenarios.txt"].ends_with(b"b\nwritten/a\nwritten/0\n"));
     let index: serde_json::Value = serde_json::from_slice(&files["words/terms.json"]).unwrap();
     let tiles = index["families"][0]["subjects"].as_array().unwrap();
     assert_eq!((tiles.len(), tiles[0]["parts"][0]["id"].as_str()), (1, Some("again")));
@@ -81,14 +82,14 @@ fn a_part_follows_its_subject_and_has_no_tile() {
         (part.replace("echo", "old"), "expected a Python subject of the gallery"),
         (part.replace(r#""of": "echo","#, ""), "expected the field `of`"),
     ] {
-        let error = derived(&[("subjects/again/subject.json", &wrong)]).unwrap_err();
+        let error = derived(&[("content/subjects/again/subject.json", &wrong)]).unwrap_err();
         assert!(format!("{error:#}").contains(expected), "{error:#}");
     }
 }
 
 #[test]
 fn a_mistake_names_its_file_and_the_expected_form() {
-    let declaration = "subjects/echo/subject.json";
+    let declaration = "content/subjects/echo/subject.json";
     for (path, text, expected) in [
         (
             declaration,
@@ -100,18 +101,18 @@ fn a_mistake_names_its_file_and_the_expected_form() {
         (declaration, &ECHO.replace("[\"b", "[\"d"), "expected one of: a, b"),
         (declaration, "{\"family\": \"time\"}", "missing field `name`"),
         (
-            "subjects/echo/zh.json",
+            "content/subjects/echo/zh.json",
             r#"{"words": {"line": "线"}}"#,
-            "“行” in src/protocols/written/zh.json",
+            "“行” in src/protocols/python/zh.json",
         ),
-        ("subjects/echo/counterexamples.txt", "\nr | h", ":2: expected “rule | header"),
-        ("subjects/echo/model.py", "a\r\n", "expected line feeds"),
+        ("content/subjects/echo/counterexamples.txt", "\nr | h", ":2: expected “rule | header"),
+        ("content/subjects/echo/model.py", "a\r\n", "expected line feeds"),
         ("scenarios/written/d.txt", "protocol written eco", "names no subject"),
         ("scenarios/echo/d.txt", "protocol written echo", "expected in scenarios/written/"),
     ] {
         let error = format!("{:#}", derived(&[(path, text)]).unwrap_err());
         assert!(error.contains(path) && error.contains(expected), "{error}");
     }
-    let undeclared = derived(&[("subjects/new/model.py", "")]).unwrap_err().to_string();
+    let undeclared = derived(&[("content/subjects/new/model.py", "")]).unwrap_err().to_string();
     assert!(undeclared.contains("subject.json"), "{undeclared}");
 }

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::iter::successors;
 use xshell::Shell;
 
-use super::{Subject, WRITTEN, notice, read_json};
+use super::{PYTHON, Subject, code_folder, notice, read_json};
 use crate::pkg::Files;
 
 /// Chinese texts by their English or their id.
@@ -23,13 +23,13 @@ struct Table {
     words: Entries,
 }
 
-/// The protocols' tables of words/zh/.
+/// The protocols' tables of pkg/words/zh/.
 pub fn tables(shell: &Shell, subjects: &[Subject]) -> Result<Files> {
-    let common: Table = read_json(shell, "words/zh/common.json")?;
-    let sentences: Table = read_json(shell, "words/zh/sentence.json")?;
+    let common: Table = read_json(shell, "content/words/zh/common.json")?;
+    let sentences: Table = read_json(shell, "content/words/zh/sentence.json")?;
     let mut files = Files::new();
     for protocol in BTreeSet::from_iter(subjects.iter().map(|subject| &subject.protocol)) {
-        let own = format!("src/protocols/{protocol}/zh.json");
+        let own = format!("{}/zh.json", code_folder(protocol));
         let members = subjects.iter().filter(|subject| subject.protocol == *protocol);
         let paths = members.map(|subject| subject.path("zh.json")).chain([own.clone()]);
         let mut tables = BTreeMap::<String, Table>::new();
@@ -44,7 +44,7 @@ pub fn tables(shell: &Shell, subjects: &[Subject]) -> Result<Files> {
         if let Some(base) = tables.get(&own).and_then(|table| table.includes.as_ref()) {
             table["includes"] = json!(base);
         }
-        if protocol == WRITTEN {
+        if protocol == PYTHON {
             let sections = [&words, &names, &common.words, &common.names, &sentences.words];
             table["sources"] = json!(vocabularies(shell, subjects, &tables, &sections)?);
         }

@@ -161,7 +161,7 @@ impl Runner<'_> {
                 cmd!(shell, "cargo clippy --workspace --all-targets --locked -- -D warnings")
                     .run()?;
             }
-            Step::ClippyWasm => pkg::lint(project)?,
+            Step::ClippyWasm => pkg::compile::lint(project)?,
             Step::Native => native::run(project, self.settings.tier)?,
             Step::Pkg => pkg::freshness::check(project)?,
             Step::Rebuild => pkg::freshness::check_rebuild(project)?,

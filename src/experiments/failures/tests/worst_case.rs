@@ -17,7 +17,8 @@ fn remarks(table: &Table) -> String {
     table.remarks.iter().map(ToString::to_string).collect()
 }
 
-/// The lines of a layout, with the order of sites and the round trips drawn from `seed`.
+/// The `site` and `rtt` lines that put node `i` into the site `homes[i]`. The order of the sites and the
+/// round trips are drawn from `seed`.
 fn layout(homes: &[usize], seed: u64) -> String {
     let random = |key: usize, count: usize| {
         draw(seed, Purpose::Workload, [key as u64, 0, 1]) as usize % count
@@ -37,14 +38,15 @@ fn layout(homes: &[usize], seed: u64) -> String {
     text
 }
 
-/// By fault and the names of its sites: whether a write is lost, and whether one is lost or at risk.
+/// For each row: the kind of fault, the names of its sites, whether a write is lost, and whether one is lost
+/// or at risk.
 fn losses(
     protocol: &str,
     homes: &[usize],
     seed: u64,
 ) -> Vec<(&'static str, Vec<String>, [bool; 2])> {
     let scenario = text::parse(&format!("protocol {protocol}\n{}", layout(homes, seed))).unwrap();
-    // Seeds that count as unusable are skipped, so each call has seeds of its own.
+    // The experiment skips seeds counted as unusable, which gives each call different seeds.
     let skipped = 12 * (seed % 80) as u32;
     let mut experiment = Experiment::new(&scenario, skipped + 1).unwrap();
     experiment.unusable = skipped;
@@ -185,7 +187,7 @@ fn kafka_survives_the_loss_of_any_of_three_sites_but_not_of_two() {
         let names_controller = row.narration[2].as_str().contains("the controller goes on");
         assert_eq!(names_controller, row.site == Some(0));
     }
-    // A site of clients holds no member of a quorum.
+    // A site with only clients does not count towards the three that the controller's quorum needs.
     let two = "site a n1 n2\nsite b n3 n4\nsite c A\nrtt a b 10\nrtt a c 10\nrtt b c 10";
     let row = &one_seed("written kafka", two).rows[0];
     assert_eq!(details(&row.cells[0]), ["the controller is out of reach, in a"]);

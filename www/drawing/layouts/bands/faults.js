@@ -6,7 +6,7 @@ import { BANDS } from "../../sizes/bands.js";
 import { PLANNED, faultsIn, isTorn, spanOf } from "./grid.js";
 
 /**
- * @import { FaultView as Fault } from "../../../../src/page/compare.js"
+ * @import { FaultView as Fault } from "../../../../crates/web/types/compare.js"
  * @import { Point, Size } from "../../geometry.js"
  * @import { LaneChart } from "../lanes/chart.js"
  * @import { Input, Run } from "./bands.js"

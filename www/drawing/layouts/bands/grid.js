@@ -5,8 +5,8 @@ import { clamp } from "../../geometry.js";
 import { BANDS, MEASURED } from "../../sizes/bands.js";
 
 /**
- * @import { CallView, Compared, FaultView as Fault, Side } from "../../../../src/page/compare.js"
- * @import { BandsCall, BandsPanel } from "../../../../src/page/types.js"
+ * @import { CallView, Compared, FaultView as Fault, Side } from "../../../../crates/web/types/compare.js"
+ * @import { BandsCall, BandsPanel } from "../../../../crates/web/types/types.js"
  * @import { Rect } from "../../geometry.js"
  * @typedef {ReturnType<typeof bandsGrid>} Grid
  * @typedef {BandsCall & Partial<CallView>} Call

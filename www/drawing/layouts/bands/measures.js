@@ -5,7 +5,7 @@ import { LAYER } from "../../scene.js";
 import { MEASURED } from "../../sizes/bands.js";
 
 /**
- * @import { Compared, Group, Measure } from "../../../../src/page/compare.js"
+ * @import { Compared, Group, Measure } from "../../../../crates/web/types/compare.js"
  * @import { Rect } from "../../geometry.js"
  * @import { Colour, SceneBuilder } from "../../scene.js"
  * @import { Input, Run } from "./bands.js"

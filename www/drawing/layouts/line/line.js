@@ -13,7 +13,7 @@ import { addBorder, addEnds, addLinks } from "./links.js";
 import { lineRouter } from "./routes.js";
 
 /**
- * @import { Tile } from "../../../../src/page/picture.js"
+ * @import { Tile } from "../../../../crates/web/types/picture.js"
  * @import { Placement, Space } from "../context.js"
  *
  * @typedef {object} Geometry

@@ -61,7 +61,7 @@ export function addDiscFigure(context, colours, bendOf, avoid = []) {
   return context;
 }
 
-/** @type {(context: Context, tile: import("../../../../src/page/picture.js").Tile, period: number) => void} */
+/** @type {(context: Context, tile: import("../../../../crates/web/types/picture.js").Tile, period: number) => void} */
 function addDisc(context, tile, period) {
   const { scene, frame, measurer, small } = context;
   const [box, { status }] = [context.tiles[tile.node], frame.nodes[tile.node]];

@@ -10,7 +10,7 @@ import { HASH_RING } from "../../sizes/panel.js";
 import { clockAngle } from "./discs.js";
 
 /**
- * @import { Key, Ring } from "../../../../src/page/picture.js"
+ * @import { Key, Ring } from "../../../../crates/web/types/picture.js"
  * @import { Point, Rect, Size } from "../../geometry.js"
  * @import { Context } from "../context.js"
  * @typedef {ReturnType<typeof dialOf>} Dial

@@ -5,7 +5,7 @@ import { cellStyle } from "../../parts/cell.js";
 import { MATRIX } from "../../sizes/panel.js";
 
 /**
- * @import { Matrix, MatrixCell } from "../../../../src/page/picture.js"
+ * @import { Matrix, MatrixCell } from "../../../../crates/web/types/picture.js"
  * @import { Rect } from "../../geometry.js"
  * @import { Context } from "../context.js"
  */

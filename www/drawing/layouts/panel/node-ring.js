@@ -9,7 +9,7 @@ import { createContext } from "../context.js";
 import { addDiscFigure, clockAngle, discsOn } from "./discs.js";
 
 /**
- * @import { Journey, NodeRing } from "../../../../src/page/picture.js"
+ * @import { Journey, NodeRing } from "../../../../crates/web/types/picture.js"
  * @import { Context, Space } from "../context.js"
  * @typedef {import("./discs.js").Circle & {lineWidth: number}} Orbit
  */

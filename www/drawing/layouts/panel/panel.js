@@ -14,7 +14,7 @@ import { layoutNodeRing } from "./node-ring.js";
 import { layoutTree } from "./tree.js";
 
 /**
- * @import { Matrix, Ring, Tile } from "../../../../src/page/picture.js"
+ * @import { Matrix, Ring, Tile } from "../../../../crates/web/types/picture.js"
  * @import { Rect, Size } from "../../geometry.js"
  * @import { Placement, Space, TileBox } from "../context.js"
  * @typedef {(Placement & {panel: Rect}) | null} WithPanel

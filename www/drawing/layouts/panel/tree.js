@@ -9,7 +9,7 @@ import { createContext, withoutTop } from "../context.js";
 import { addDiscFigure, curveBetweenDiscs, discsOn } from "./discs.js";
 
 /**
- * @import { Edge, Tree } from "../../../../src/page/picture.js"
+ * @import { Edge, Tree } from "../../../../crates/web/types/picture.js"
  * @import { Point, Rect } from "../../geometry.js"
  * @import { Context, Space } from "../context.js"
  * @typedef {{firstLevel: number, radius: number, pointOf: (edge: Edge, level: number) => Point}} Grid

@@ -13,7 +13,7 @@ import { bracePath } from "./groups.js";
 import { pointedRow } from "./panel.js";
 
 /**
- * @import { Arcs, Callout } from "../../../../src/page/picture.js"
+ * @import { Arcs, Callout } from "../../../../crates/web/types/picture.js"
  * @import { Point, Rect } from "../../geometry.js"
  * @import { Column } from "./columns.js"
  * @import { RowsContext } from "./rows.js"

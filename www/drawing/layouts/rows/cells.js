@@ -12,7 +12,7 @@ import { extentIn } from "./columns.js";
 import { isInConflict, runsOf } from "./content.js";
 
 /**
- * @import { Entry } from "../../../../src/page/picture.js"
+ * @import { Entry } from "../../../../crates/web/types/picture.js"
  * @import { Rect } from "../../geometry.js"
  * @import { Span } from "./columns.js"
  * @import { RowsContext } from "./rows.js"

@@ -5,7 +5,7 @@ import { range, sum } from "../../geometry.js";
 import { ROWS_COLUMN } from "../../sizes/rows.js";
 
 /**
- * @import { Entry } from "../../../../src/page/picture.js"
+ * @import { Entry } from "../../../../crates/web/types/picture.js"
  * @typedef {{first: number, last: number}} Span indexes, both inclusive
  * @typedef {Span & {x: number, w: number, isUnfolded?: boolean}} Column
  * @typedef {{single: number, fold: number}} Widths

@@ -5,7 +5,7 @@ import { isBackground } from "../../parts/focus.js";
 import { partOf, partsOf } from "../context.js";
 
 /**
- * @import { Entry } from "../../../../src/page/picture.js"
+ * @import { Entry } from "../../../../crates/web/types/picture.js"
  * @typedef {ReturnType<typeof contentOf>} Content
  * @typedef {Content["rows"][number]} Row
  */

@@ -10,7 +10,7 @@ import { extentOf } from "./columns.js";
 import { runsOf } from "./content.js";
 
 /**
- * @import { Group } from "../../../../src/page/picture.js"
+ * @import { Group } from "../../../../crates/web/types/picture.js"
  * @import { Point, Rect } from "../../geometry.js"
  * @import { RowsContext } from "./rows.js"
  */

@@ -9,7 +9,7 @@ import { extentOf, intersects, isFold } from "./columns.js";
 import { isPresent, spanText } from "./content.js";
 
 /**
- * @import { Mark } from "../../../../src/page/picture.js"
+ * @import { Mark } from "../../../../crates/web/types/picture.js"
  * @import { Rect, Size } from "../../geometry.js"
  * @import { Column } from "./columns.js"
  * @import { RowsContext } from "./rows.js"
@@ -155,7 +155,7 @@ function addLegend(context, names) {
 
 /** A button on the heading of each fold. Without space for a hint, an underline shows that the heading can be clicked. @param {RowsContext} context */
 function addFoldControls(context) {
-  const { scene, rows, columns, block, sheet, headingsHeight, small: size, t } = context;
+  const { scene, rows, columns, block, descriptor, headingsHeight, small: size, t } = context;
   const folds = columns.filter(
     (column) =>
       isFold(column) &&
@@ -164,7 +164,7 @@ function addFoldControls(context) {
   const [start, end] = [columns.find(({ isUnfolded }) => isUnfolded), columns.findLast(({ isUnfolded }) => isUnfolded)];
   if (start && end) folds.push({ ...start, last: end.last, w: end.x + end.w - start.x });
   if (folds.length === 0) return;
-  const { period } = sheet;
+  const { period } = descriptor;
   const hint = scene.label({
     key: "fold hint",
     priority: "optional",

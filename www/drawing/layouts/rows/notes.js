@@ -10,7 +10,7 @@ import { extentOf } from "./columns.js";
 import { runsOf } from "./content.js";
 
 /**
- * @import { Callout } from "../../../../src/page/picture.js"
+ * @import { Callout } from "../../../../crates/web/types/picture.js"
  * @import { Point, Rect } from "../../geometry.js"
  * @import { Constraints } from "../../labels.js"
  * @import { RowsContext } from "./rows.js"

@@ -11,7 +11,7 @@ import { keepEnd } from "./shortening.js";
 import { partOf } from "../context.js";
 
 /**
- * @import { Row as Result, Tile } from "../../../../src/page/picture.js"
+ * @import { Row as Result, Tile } from "../../../../crates/web/types/picture.js"
  * @import { Rect } from "../../geometry.js"
  * @import { Row } from "./content.js"
  * @import { RowsContext } from "./rows.js"

@@ -5,7 +5,7 @@ import { SCHEDULE } from "../../sizes/bands.js";
 import { LaneChart } from "../lanes/chart.js";
 
 /**
- * @import { DrawnStep, StepKind, Stretch, VersionsView } from "../../../../src/page/types.js"
+ * @import { DrawnStep, StepKind, Stretch, VersionsView } from "../../../../crates/web/types/types.js"
  * @import { Rect } from "../../geometry.js"
  * @import { Colour, TextStyle } from "../../scene.js"
  * @typedef {Stretch & {exclusive: boolean}} Lock

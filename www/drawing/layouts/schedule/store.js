@@ -7,7 +7,7 @@ import { focusOf } from "../context.js";
 import { addLines, colourOf, fillOf, sideOf } from "./grid.js";
 
 /**
- * @import { Stretch } from "../../../../src/page/types.js"
+ * @import { Stretch } from "../../../../crates/web/types/types.js"
  * @import { Grid, Line, Lock } from "./grid.js"
  */
 

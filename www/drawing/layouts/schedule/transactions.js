@@ -6,7 +6,7 @@ import { SCHEDULE } from "../../sizes/bands.js";
 import { addLines, colourOf, fillOf, sideOf } from "./grid.js";
 
 /**
- * @import { DrawnStep, StepKind } from "../../../../src/page/types.js"
+ * @import { DrawnStep, StepKind } from "../../../../crates/web/types/types.js"
  * @import { Colour, Style } from "../../scene.js"
  * @import { Grid, Line } from "./grid.js"
  * @typedef {DrawnStep & {id: string, column: number, u: number}} Step

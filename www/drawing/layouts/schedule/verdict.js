@@ -8,7 +8,7 @@ import { withoutTop } from "../context.js";
 import { addLines, colourOf } from "./grid.js";
 
 /**
- * @import { CellState } from "../../../../src/page/types.js"
+ * @import { CellState } from "../../../../crates/web/types/types.js"
  * @import { Point, Rect } from "../../geometry.js"
  * @import { Grid, Line } from "./grid.js"
  */

@@ -3,7 +3,7 @@
 import { MOODS, SIZES, addChip, addOpener } from "./style.js";
 
 /**
- * @import { Offer } from "../../../../src/page/sessions.js"
+ * @import { Offer } from "../../../../crates/web/types/sessions.js"
  * @import { Sheet } from "./style.js"
  */
 

@@ -4,7 +4,7 @@ import { rectAround } from "../../geometry.js";
 import { SIZES, addChip, addTitledFrame, colourOf } from "./style.js";
 
 /**
- * @import { LockLine, LockSpan } from "../../../../src/page/sessions.js"
+ * @import { LockLine, LockSpan } from "../../../../crates/web/types/sessions.js"
  * @import { Rect } from "../../geometry.js"
  * @import { Sheet } from "./style.js"
  * @typedef {(position: number) => number} Scale the x of a position on a line

@@ -3,7 +3,7 @@
 import { centreOf } from "../../geometry.js";
 
 /**
- * @import { Mood, Offer, SessionsView } from "../../../../src/page/sessions.js"
+ * @import { Mood, Offer, SessionsView } from "../../../../crates/web/types/sessions.js"
  * @import { Rect } from "../../geometry.js"
  * @import { Colour } from "../../scene.js"
  * @typedef {{view: SessionsView, orders: Offer | null}} Data `orders` is null while the search runs

@@ -10,7 +10,7 @@ import { gapOf } from "./grid.js";
 import { lineBetween } from "./routes.js";
 
 /**
- * @import { SiteLink, SiteState } from "../../../../src/page/sites.js"
+ * @import { SiteLink, SiteState } from "../../../../crates/web/types/sites.js"
  * @import { Point, Rect } from "../../geometry.js"
  * @import { Colour, Style } from "../../scene.js"
  * @import { SiteBox } from "./grid.js"

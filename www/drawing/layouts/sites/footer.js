@@ -7,7 +7,7 @@ import { SITE_FOOTER } from "../../sizes/sites.js";
 import { addControl } from "./boxes.js";
 
 /**
- * @import { QuorumLine, SitesView } from "../../../../src/page/sites.js"
+ * @import { QuorumLine, SitesView } from "../../../../crates/web/types/sites.js"
  * @import { Rect } from "../../geometry.js"
  * @import { Space } from "../context.js"
  * @import { SitesContext } from "./sites.js"

@@ -8,7 +8,7 @@ import { SITE, SITE_FORMS } from "../../sizes/sites.js";
 import { firstFit } from "../../variants.js";
 
 /**
- * @import { Tile } from "../../../../src/page/picture.js"
+ * @import { Tile } from "../../../../crates/web/types/picture.js"
  * @import { Rect } from "../../geometry.js"
  * @import { ClientBox } from "../clients.js"
  * @import { Space, TileBox } from "../context.js"

@@ -13,7 +13,7 @@ import { partOf } from "../context.js";
 import { withoutTally } from "./grid.js";
 
 /**
- * @import { Log, Tile } from "../../../../src/page/picture.js"
+ * @import { Log, Tile } from "../../../../crates/web/types/picture.js"
  * @import { Rect } from "../../geometry.js"
  * @import { SitesContext } from "./sites.js"
  */

@@ -25,7 +25,7 @@ import { addClient, addNode } from "./members.js";
 import { siteRouter } from "./routes.js";
 
 /**
- * @import { SitesView } from "../../../../src/page/sites.js"
+ * @import { SitesView } from "../../../../crates/web/types/sites.js"
  * @import { Context, Dragging, Query, Space } from "../context.js"
  * @typedef {Context & import("./grid.js").Grid & {view: SitesView}} SitesContext
  */
@@ -78,7 +78,7 @@ function addTraffic(context) {
   const network = createNetwork(context, siteRouter(context));
   const traces = visibleTraces(context, network, figure.traces.filter(isOfPresentStep));
   const avoid = context.isPlaying ? [] : [...network.active, ...traces].map(({ route }) => route.points);
-  /** @param {import("../../../../src/page/picture.js").Callout} callout */
+  /** @param {import("../../../../crates/web/types/picture.js").Callout} callout */
   const anchorOf = ({ node, index }) => {
     const tile = figure.tiles[node];
     const log = tile && partOf(tile, "log");

@@ -8,7 +8,7 @@ import { isBusy, isOfStep, recededLabel, recededLine, recedes } from "./emphasis
 import { addCoin } from "./sum.js";
 
 /**
- * @import { Message, Role } from "../../../../src/page/space-time.js"
+ * @import { Message, Role } from "../../../../crates/web/types/space-time.js"
  * @import { Point } from "../../geometry.js"
  * @import { LabelStyle } from "../../label-box.js"
  * @import { Colour, Style } from "../../scene.js"

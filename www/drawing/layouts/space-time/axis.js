@@ -11,7 +11,7 @@ import { stampSize } from "./stamps.js";
 import { hasStepNumbers } from "./step-numbers.js";
 
 /**
- * @import { Stamp } from "../../../../src/page/space-time.js"
+ * @import { Stamp } from "../../../../crates/web/types/space-time.js"
  * @import { Context } from "./space-time.js"
  *
  * @typedef {object} Axis

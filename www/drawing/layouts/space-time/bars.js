@@ -8,7 +8,7 @@ import { TONES } from "./stamps.js";
 import { addBandLabel, bandExtent, bandStyle, bandTexts, hasBands } from "./value-bands.js";
 
 /**
- * @import { Bar } from "../../../../src/page/space-time.js"
+ * @import { Bar } from "../../../../crates/web/types/space-time.js"
  * @import { Point, Rect, Size } from "../../geometry.js"
  * @import { Style } from "../../scene.js"
  * @import { Label } from "../lanes/chart.js"

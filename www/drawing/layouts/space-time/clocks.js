@@ -9,7 +9,7 @@ import { ruleExtent } from "./guides.js";
 import { TONES, stampKey } from "./stamps.js";
 
 /**
- * @import { Stamp } from "../../../../src/page/space-time.js"
+ * @import { Stamp } from "../../../../crates/web/types/space-time.js"
  * @import { Axis } from "./axis.js"
  * @import { Context } from "./space-time.js"
  */

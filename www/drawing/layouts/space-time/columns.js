@@ -9,7 +9,7 @@ import { stampSize } from "./stamps.js";
 import { tallyLength } from "./tallies.js";
 
 /**
- * @import { Column, Phases } from "../../../../src/page/space-time.js"
+ * @import { Column, Phases } from "../../../../crates/web/types/space-time.js"
  * @import { Colour } from "../../scene.js"
  * @import { Context } from "./space-time.js"
  *

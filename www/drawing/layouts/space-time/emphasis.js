@@ -7,7 +7,7 @@ import { LANE_ARROW as ARROW } from "../../sizes/lanes.js";
 import { lineColour } from "./routes.js";
 
 /**
- * @import { Message } from "../../../../src/page/space-time.js"
+ * @import { Message } from "../../../../crates/web/types/space-time.js"
  * @import { Context } from "./space-time.js"
  */
 

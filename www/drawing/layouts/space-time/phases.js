@@ -14,7 +14,7 @@ import { addTally } from "./tallies.js";
 import { hasValues } from "./votes.js";
 
 /**
- * @import { Phases } from "../../../../src/page/space-time.js"
+ * @import { Phases } from "../../../../crates/web/types/space-time.js"
  * @import { PlacedColumn } from "./columns.js"
  * @import { Route } from "./routes.js"
  * @import { Context, Drawn } from "./space-time.js"

@@ -5,7 +5,7 @@ import { withNames } from "../../../core/node-names.js";
 import { fetchWords } from "../../../i18n/i18n.js";
 
 /**
- * @import { SpaceTime, Update } from "../../../../src/page/space-time.js"
+ * @import { SpaceTime, Update } from "../../../../crates/web/types/space-time.js"
  * @import { Query } from "../context.js"
  */
 

@@ -7,7 +7,7 @@ import { addLegend } from "./guides.js";
 import { RELATION_FILLS } from "./stamps.js";
 
 /**
- * @import { Cone } from "../../../../src/page/space-time.js"
+ * @import { Cone } from "../../../../crates/web/types/space-time.js"
  * @import { Axis } from "./axis.js"
  * @import { Context } from "./space-time.js"
  */

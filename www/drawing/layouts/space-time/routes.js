@@ -6,7 +6,7 @@ import { LANE_ARROW as ARROW, STEP_AXIS } from "../../sizes/lanes.js";
 import { stampSize } from "./stamps.js";
 
 /**
- * @import { Message } from "../../../../src/page/space-time.js"
+ * @import { Message } from "../../../../crates/web/types/space-time.js"
  * @import { Point, Rect } from "../../geometry.js"
  * @import { Colour } from "../../scene.js"
  * @import { Axis } from "./axis.js"

@@ -30,7 +30,7 @@ addWords(words, () => import("../../../locale/zh.lanes.js"));
 /**
  * @typedef {object} Lanes
  * @property {LaneChart} chart
- * @property {import("../../../../src/page/space-time.js").SpaceTime} diagram
+ * @property {import("../../../../crates/web/types/space-time.js").SpaceTime} diagram
  * @property {boolean} isLive true in free play, where the latest steps matter more than the whole run
  * @property {number} spacing the distance between the lanes of two nodes
  * @property {number[]} nodes the `v` of each node's lane

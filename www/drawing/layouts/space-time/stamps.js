@@ -8,7 +8,7 @@ import { addCoin } from "./sum.js";
 import { hasBands } from "./value-bands.js";
 
 /**
- * @import { Content, Relation, Stamp, Tone } from "../../../../src/page/space-time.js"
+ * @import { Content, Relation, Stamp, Tone } from "../../../../crates/web/types/space-time.js"
  * @import { Point, Rect, Size } from "../../geometry.js"
  * @import { Colour, Style } from "../../scene.js"
  * @import { Context } from "./space-time.js"

@@ -17,7 +17,7 @@ import { addStepNumbers, hasStepNumbers } from "./step-numbers.js";
 import { addBandRemark } from "./value-bands.js";
 
 /**
- * @import { Stamp } from "../../../../src/page/space-time.js"
+ * @import { Stamp } from "../../../../crates/web/types/space-time.js"
  * @import { Point, Rect } from "../../geometry.js"
  * @import { Axis } from "./axis.js"
  * @import { PlacedBar } from "./bars.js"
@@ -169,7 +169,7 @@ function addEvents(context, siteOf, avoid) {
     if (!cause || !needsCause(context, step, site, minor.get(step))) return;
     chart.label({
       key: `${key} cause`,
-      texts: [plain(cause, context.sheet)],
+      texts: [plain(cause, context.descriptor)],
       priority: "optional",
       style: { colour: "soft", fill: cone ? undefined : "bg" },
       positions: (size) => chart.beside(inflate(areaOf(site), EVENT.ring / 2), size, 0, [0]),

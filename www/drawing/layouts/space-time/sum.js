@@ -4,7 +4,7 @@ import { inflate, range } from "../../geometry.js";
 import { SUM } from "../../sizes/lanes.js";
 
 /**
- * @import { Sum } from "../../../../src/page/space-time.js"
+ * @import { Sum } from "../../../../crates/web/types/space-time.js"
  * @import { Point, Rect } from "../../geometry.js"
  * @import { SceneBuilder, TextStyle } from "../../scene.js"
  * @import { Context } from "./space-time.js"

@@ -8,7 +8,7 @@ import { LANES, PHASE } from "../../sizes/lanes.js";
 import { votesOf } from "./votes.js";
 
 /**
- * @import { Tally } from "../../../../src/page/space-time.js"
+ * @import { Tally } from "../../../../crates/web/types/space-time.js"
  * @import { Rect } from "../../geometry.js"
  * @import { PlacedColumn } from "./columns.js"
  * @import { Context } from "./space-time.js"

@@ -5,7 +5,7 @@ import { periodColour } from "../../scene.js";
 import { LANES, VALUE_BAND as BAND } from "../../sizes/lanes.js";
 
 /**
- * @import { Bar, SpaceTime, Stamp } from "../../../../src/page/space-time.js"
+ * @import { Bar, SpaceTime, Stamp } from "../../../../crates/web/types/space-time.js"
  * @import { Point, Size } from "../../geometry.js"
  * @import { Style } from "../../scene.js"
  * @import { PlacedBar } from "./bars.js"

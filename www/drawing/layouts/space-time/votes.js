@@ -1,7 +1,7 @@
 // The values of votes. The coloured stamps are the key to the colours of messages and tallies.
 
 /**
- * @import { Column, Tally } from "../../../../src/page/space-time.js"
+ * @import { Column, Tally } from "../../../../crates/web/types/space-time.js"
  * @import { Context } from "./space-time.js"
  * @typedef {{sender: number, colour: number, text: string}} Vote
  */

@@ -6,7 +6,7 @@ import { TEXT } from "../../sizes.js";
 import { WHY } from "../../sizes/bands.js";
 
 /**
- * @import { CurveLabel } from "../../../../src/page/why.js"
+ * @import { CurveLabel } from "../../../../crates/web/types/why.js"
  * @import { Section } from "./why.js"
  */
 

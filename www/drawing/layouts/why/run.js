@@ -6,7 +6,7 @@ import { DASH, TEXT } from "../../sizes.js";
 import { WHY } from "../../sizes/bands.js";
 
 /**
- * @import { Arrow, Event, Tick } from "../../../../src/page/why.js"
+ * @import { Arrow, Event, Tick } from "../../../../crates/web/types/why.js"
  * @import { Point, Rect, Size } from "../../geometry.js"
  * @import { Label } from "../lanes/chart.js"
  * @typedef {import("./why.js").Section & {y: (lane: number | null) => number, isWide: boolean}} Run `isWide` is true

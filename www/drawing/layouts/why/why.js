@@ -11,7 +11,7 @@ import { addCurve } from "./curve.js";
 import { addRun } from "./run.js";
 
 /**
- * @import { WhyDiagram } from "../../../../src/page/why.js"
+ * @import { WhyDiagram } from "../../../../crates/web/types/why.js"
  * @import { TextStyle } from "../../scene.js"
  * @typedef {{diagram: WhyDiagram, chart: LaneChart, x: (at: number) => number, margin: number}} Section
  * @typedef {TextStyle & {key: string, text: string}} Paragraph

@@ -1,10 +1,10 @@
-// Words the headline of a comparison. The core has decided what it says (src/page/compare/headline.rs).
+// Words the headline of a comparison. The core has decided what it says (crates/web/src/compare/headline.rs).
 
 import { lookUp } from "../../../i18n/i18n.js";
 import { nameOf, sideNames, spanText } from "./words.js";
 
 /**
- * @import { Claim, Finding, Flaw, Share, Side, Verdict } from "../../../../src/page/compare.js"
+ * @import { Claim, Finding, Flaw, Share, Side, Verdict } from "../../../../crates/web/types/compare.js"
  * @import { Piece } from "../page.js"
  * @import { Page } from "./words.js"
  */

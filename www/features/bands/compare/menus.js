@@ -5,7 +5,7 @@ import { openMenu } from "../../../ui/popover.js";
 import { spanAround } from "../editing.js";
 
 /**
- * @import { FaultView as Fault } from "../../../../src/page/compare.js"
+ * @import { FaultView as Fault } from "../../../../crates/web/types/compare.js"
  * @import { Anchor } from "../../../ui/popover.js"
  * @import { ComparisonPage } from "./comparison.js"
  */

@@ -4,7 +4,7 @@ import { plain } from "../../../core/names.js";
 import { lookUp } from "../../../i18n/i18n.js";
 
 /**
- * @import { Side } from "../../../../src/page/compare.js"
+ * @import { Side } from "../../../../crates/web/types/compare.js"
  * @typedef {Pick<import("./comparison.js").ComparisonPage, "figure" | "language" | "t" | "translators">} Page
  */
 

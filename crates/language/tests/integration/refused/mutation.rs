@@ -1,7 +1,7 @@
 //! Fuzzing by mutation. Random words seldom get past the reader, so working programs are changed in a few
 //! words; those that can still be read are run, with the messages that they send.
 //!
-//! The seed is fixed. `MUTANTS` sets the number of inputs (benches/results.md).
+//! The seed is fixed. `MUTANTS` sets the number of inputs (tests/benches/results.md).
 
 use language::{Effect, Event, Program, Surroundings, Value};
 use proptest::prelude::Rng;

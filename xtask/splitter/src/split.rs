@@ -1,0 +1,84 @@
+//! Takes a module apart, so that a page loads what it shows and nothing of the rest: a core, a module
+//! for each protocol's own code, and modules for what is not needed at first.
+//!
+//! The core knows protocols only through the registry: it reaches their code through the functions and
+//! tables of methods that are named there, and in no other way. So whatever is reachable only
+//! from there moves into modules, one for each protocol. Such a module imports the core's memory, table,
+//! stack pointer and the functions it calls, and writes its own functions into the same places of the
+//! table when it is instantiated. Until then those places are empty, and the core never calls them: it
+//! asks for the protocol first.
+//!
+//! A [`Part`] is made of exported functions and what only they reach. In the core such an export is
+//! left as a call through the table, to a place that at first holds a function which throws, so that
+//! the page can fetch the part and ask again. Nothing has happened by then.
+//!
+//! Static values go with the code that alone refers to them: the words of a protocol's descriptor, above
+//! all. They keep their addresses.
+//!
+//! All this is done to what the linker wrote, before anything else changes it: the linker says which number
+//! in code and data stands for which function or value. wasm-bindgen and wasm-opt then get the modules.
+
+mod linked;
+mod owned;
+mod report;
+#[cfg(test)]
+mod tests;
+mod write;
+
+use std::collections::BTreeMap;
+
+use anyhow::Result;
+
+use crate::parts::Part;
+use linked::Linked;
+use owned::Registry;
+pub use report::Question;
+
+/// The name under which a part's module imports everything.
+const CORE: &str = "core";
+/// The name of the core's table, until xtask/src/pkg/stamp.rs replaces it by that of the build.
+const TABLE_NAME: &str = "build_xxxxxxxxxxxxxxxxxxxxxxxxx";
+/// The table through which functions are called indirectly.
+const TABLE: u32 = 0;
+
+/// The core's module, and the others by the names of their files.
+pub struct Split {
+    pub core: Vec<u8>,
+    pub others: BTreeMap<String, Vec<u8>>,
+}
+
+/// Takes apart what the linker wrote.
+///
+/// # Errors
+/// The module is not as compiler and linker write it, or lacks the registry or an export.
+pub fn split(module: &[u8], parts: &[Part]) -> Result<Split> {
+    let linked = Linked::read(module)?;
+    let registry = Registry::read(&linked)?;
+    let owned = linked.owned(&linked.reached(&registry, parts)?);
+    let late = write::late_exports(&linked, &owned, parts)?;
+    let shared = write::shared(&linked, &owned);
+    let mut others = BTreeMap::new();
+    for (id, own) in &owned {
+        let kind = if registry.protocols.contains_key(id) { "protocol" } else { "part" };
+        others.insert(format!("{kind}_{id}"), write::part(&linked, own, &late, &shared)?);
+    }
+    Ok(Split { core: write::core(&linked, &owned, &late)?, others })
+}
+
+/// Says what taking a module apart puts where, or how it gets there: see [`report::report`].
+///
+/// # Errors
+/// As of [`split`]; nothing has that name.
+pub fn report(module: &[u8], parts: &[Part], question: Option<&Question<'_>>) -> Result<String> {
+    let linked = Linked::read(module)?;
+    let reached = linked.reached(&Registry::read(&linked)?, parts)?;
+    report::report(&linked, &reached, question)
+}
+
+/// True if a line of the generated types tells of what the core exports for other modules alone.
+pub fn is_for_modules(line: &str) -> bool {
+    let name =
+        line.trim_start().trim_start_matches("export const ").trim_start_matches("readonly ");
+    let Some((name, _)) = name.split_once(':') else { return false };
+    name == TABLE_NAME || name.strip_prefix('f').is_some_and(|number| number.parse::<u32>().is_ok())
+}
