@@ -77,6 +77,28 @@ test("an answer has a preview and a place in the sitemap, and plays below any fo
   await context.close();
 });
 
+test("each address in the sitemap, and in the heads of its pages, names a file of the site", () => {
+  const HOME = "https://playground.example/";
+  const read = (url) => {
+    assert.ok(url.startsWith(HOME), url);
+    const content = present.get(url.slice(HOME.length).replace(/(^|\/)$/, "$1index.html"));
+    assert.ok(content, `${url} names no file`);
+    return content;
+  };
+  const all = (text, pattern) => [...String(text).matchAll(pattern)].map(([, found]) => found);
+  const listed = all(present.get("sitemap.xml"), /<loc>(.*?)<\/loc>/g);
+  assert.ok(listed.includes(HOME));
+  for (const url of listed) {
+    const [head] = String(read(url)).split("</head>");
+    assert.equal(all(head, /og:title" content="(.+?)"/g).length, 1, url);
+    all(head, /(?:href|content)="(https:.*?)"/g).forEach(read);
+    // The pages in the top folder have both languages at one address.
+    const languages = url.slice(HOME.length).includes("/") ? ["en", "zh-Hans"] : [];
+    assert.deepEqual(all(head, /hreflang="(.*?)"/g), languages, url);
+  }
+  assert.match(String(read(HOME)), /og:image" content="https:/);
+});
+
 const versionOf = (site) => [...site.keys()].find((path) => path.startsWith("version-")).split("/")[0];
 
 /** This site as another version. */

@@ -4,7 +4,7 @@
 //! language, for link previews, since no crawler sees a fragment; pictures for the previews of answers; a
 //! sitemap; a service worker for offline use; the single HTML file; and the npm package.
 
-use anyhow::{Result, bail};
+use anyhow::{Context, Result, bail};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -19,8 +19,11 @@ use crate::{manual, npm, scenarios, setup};
 pub const FOLDER: &str = "dist";
 
 /// The pages, in the checkout and in the site.
-const PAGES: [&str; 5] =
-    ["index.html", "compare.html", "consistency.html", "programs.html", "embed/index.html"];
+const PAGES: [&str; 5] = ["index.html", "compare.html", "consistency.html", "programs.html", FRAME];
+/// The page that others show in a frame of their own.
+const FRAME: &str = "embed/index.html";
+/// The front page's link preview shows the run that it opens with.
+const FRONT_PICTURE: &str = "s/raft/who-leads/picture.png";
 
 mod answers;
 mod page;
@@ -167,6 +170,12 @@ fn make(
             }
         }
     }
+    for path in PAGES.into_iter().filter(|path| *path != FRAME) {
+        let picture = (path == "index.html" && files.contains_key(FRONT_PICTURE))
+            .then(|| format!("{}{FRONT_PICTURE}", address(site).unwrap_or_default()));
+        let html = page::with_preview(str::from_utf8(&files[path])?, picture.as_deref());
+        files.insert(path.to_owned(), html.context(path)?.into_bytes());
+    }
     files.extend(answers::files(project, address(site), pictures.as_deref())?);
     if let Some(site) = address(site) {
         files.insert("sitemap.xml".to_owned(), sitemap(site, &files).into_bytes());
@@ -185,16 +194,20 @@ fn sitemap(site: &str, files: &Files) -> String {
     let is_listed = |path: &&String| {
         path.ends_with(".html")
             && !path.starts_with("version-")
-            && !["embed/index.html", "programs.html"].contains(&path.as_str())
+            && ![FRAME, "programs.html"].contains(&path.as_str())
     };
-    let entry = |path: &String| {
-        format!("<url><loc>{site}{}</loc></url>\n", path.trim_end_matches("index.html"))
-    };
+    let entry = |path: &String| format!("<url><loc>{}</loc></url>\n", page_address(site, path));
     let entries = String::from_iter(files.keys().filter(is_listed).map(entry));
     format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
          <urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{entries}</urlset>\n"
     )
+}
+
+/// The address of the page in the file `path`. A folder's page has the address of its folder.
+fn page_address(site: &str, path: &str) -> String {
+    let address = format!("{site}{path}");
+    address.strip_suffix("/index.html").map(|folder| format!("{folder}/")).unwrap_or(address)
 }
 
 fn address(site: Option<&Site>) -> Option<&str> {
@@ -264,6 +277,17 @@ fn files_below(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_sitemap_shortens_only_the_page_of_a_folder() {
+        let paths = ["index.html", "q/index.html", "q/no-index.html", "q/no-index.png"];
+        let map = sitemap("https://a/", &paths.map(|path| (path.to_owned(), Vec::new())).into());
+        let listed = map.split("<loc>").filter_map(|rest| Some(rest.split_once("</loc>")?.0));
+        assert_eq!(
+            Vec::from_iter(listed),
+            ["https://a/", "https://a/q/", "https://a/q/no-index.html"]
+        );
+    }
 
     #[test]
     fn a_site_is_an_address_that_ends_in_a_slash() {

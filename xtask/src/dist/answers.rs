@@ -3,7 +3,7 @@
 use anyhow::Result;
 use std::path::Path;
 
-use super::{Files, files_below};
+use super::{Files, files_below, page_address};
 use crate::project::Project;
 
 const FOLDER: &str = "q";
@@ -32,7 +32,7 @@ pub fn files(project: &Project, site: Option<&str>, pictures: Option<&Path>) -> 
 fn tags(page: &str, site: Option<&str>, has_picture: bool) -> String {
     let mut tags = Vec::new();
     if let Some(site) = site {
-        let address = |page: &str| format!("{site}{page}.html").replace("/index.html", "/");
+        let address = |page: &str| page_address(site, &format!("{page}.html"));
         tags.push(format!(r#"<link rel="canonical" href="{}">"#, address(page)));
         tags.push(format!(r#"<meta property="og:url" content="{}">"#, address(page)));
         for (language, suffix) in [("en", ""), ("zh-Hans", ".zh")] {

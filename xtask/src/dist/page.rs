@@ -1,5 +1,5 @@
 //! The page of a scenario or a lesson: the main page with the title, description and picture that a link
-//! preview shows.
+//! preview shows. The playground's own pages get the same tags.
 
 use anyhow::{Context, Result};
 use serde_json::Value;
@@ -98,21 +98,19 @@ impl Page<'_> {
             format!("<title>{title} · Consensus Playground</title>"),
             format!(r#"<meta name="description" content="{about}">"#),
         ];
-        let mut properties = vec![("type", "website"), ("title", &title), ("description", &about)];
-        if site.is_some() {
+        if let Some(site) = site {
             head.push(format!(r#"<link rel="canonical" href="{address}">"#));
-            properties.push(("url", &address));
+            head.push(property("url", &address));
+            for language in LANGUAGES {
+                let (tag, folder) = (language.tag, Page { language, ..*self }.folder());
+                head.push(format!(
+                    r#"<link rel="alternate" hreflang="{tag}" href="{site}{folder}/">"#
+                ));
+            }
         }
         // A crawler takes a relative address from the page's own, whatever its base.
         let picture = format!("{}{PICTURE}", if site.is_some() { &address } else { "" });
-        let alt = format!("{}: {about}", self.words("title"));
-        if has_picture {
-            head.push(r#"<meta name="twitter:card" content="summary_large_image">"#.to_owned());
-            properties.extend([("image", &*picture), ("image:alt", &alt)]);
-            properties.extend([("image:width", "1200"), ("image:height", "630")]);
-        }
-        let meta = |(name, value)| format!(r#"<meta property="og:{name}" content="{value}">"#);
-        head.extend(properties.into_iter().map(meta));
+        head.extend(preview(&title, &about, has_picture.then_some(&picture)));
         let query = format!("{}={}{}", self.kind.parameter(), self.text("id"), self.language.query);
         head.push(format!(r#"<script src="{}" data-query="{query}"></script>"#, OPEN.0));
 
@@ -129,6 +127,39 @@ impl Page<'_> {
             Ok(page)
         })
     }
+}
+
+/// One of the playground's own pages, with a link preview of its title and description. It names no address
+/// as its own, because a shared link to this page holds a run in its query or fragment.
+pub fn with_preview(page: &str, picture: Option<&str>) -> Result<String> {
+    let between = |from: &str, until: &str| {
+        let text = page.split_once(from).and_then(|(_, rest)| rest.split_once(until));
+        text.map(|(text, _)| text).with_context(|| format!("the page has no {from}"))
+    };
+    let title = between("<title>", "</title>")?;
+    let about = between(r#"<meta name="description" content=""#, "\"")?;
+    let tags = preview(title, about, picture).join("\n  ");
+    Ok(page.replacen("</title>", &format!("</title>\n  {tags}"), 1))
+}
+
+/// The tags of a link preview, from texts that are escaped already.
+fn preview(title: &str, about: &str, picture: Option<&str>) -> Vec<String> {
+    let mut tags =
+        vec![property("type", "website"), property("title", title), property("description", about)];
+    if let Some(picture) = picture {
+        tags.extend([
+            r#"<meta name="twitter:card" content="summary_large_image">"#.to_owned(),
+            property("image", picture),
+            property("image:alt", &format!("{title}: {about}")),
+            property("image:width", "1200"),
+            property("image:height", "630"),
+        ]);
+    }
+    tags
+}
+
+fn property(name: &str, value: &str) -> String {
+    format!(r#"<meta property="og:{name}" content="{value}">"#)
 }
 
 /// In place of the landing run's poster; www/first.js fills it.
@@ -196,6 +227,36 @@ mod tests {
         assert!(whole.contains(r#"canonical" href="https://example.org/x/zh/s/a/b/""#));
         assert!(html(None, true).contains(r#"og:image" content="picture.png""#));
         assert!(!html(SITE, false).contains("og:image"));
+    }
+
+    #[test]
+    fn a_page_names_itself_and_its_translation() {
+        let entry = json!({ "id": "a" });
+        for (kind, folder) in [(Kind::Scenario, "s"), (Kind::Lesson, "l")] {
+            for language in [0, 1] {
+                let html = page(kind, &entry, language).html(MAIN, SITE, false).unwrap();
+                for expected in [
+                    format!(r#"hreflang="en" href="https://example.org/x/{folder}/a/""#),
+                    format!(r#"hreflang="zh-Hans" href="https://example.org/x/zh/{folder}/a/""#),
+                ] {
+                    assert!(html.contains(&expected), "{expected}");
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn the_front_page_has_a_preview_that_leaves_a_shared_address_alone() {
+        let html = with_preview(MAIN, Some("https://example.org/x/a.png")).unwrap();
+        let (head, _) = html.split_once("</head>").unwrap();
+        for expected in [
+            r#"og:title" content="Consensus Playground""#,
+            r#"og:description" content="See, "#,
+            r#"og:image" content="https://example.org/x/a.png""#,
+        ] {
+            assert!(head.contains(expected), "{expected}");
+        }
+        assert!(!html.contains("og:url") && !html.contains("canonical"));
     }
 
     #[test]
