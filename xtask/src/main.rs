@@ -72,6 +72,8 @@ enum Command {
         #[arg(long, value_name = "DIR")]
         out: Option<PathBuf>,
     },
+    /// Upload the crates that crates.io lacks, and wait for its rate limit. It can be run again.
+    Publish,
     /// Draw contact sheets of all protocols' figures from pkg/, at the size of a laptop and of a phone.
     Sheets {
         /// Only these scenarios, each perhaps with a step: raft/figure-8@86.
@@ -136,6 +138,7 @@ fn run(command: Command) -> Result<()> {
             let site = site.as_deref().map(dist::Site::read).transpose()?;
             dist::write(&project, &folder(&project, out, dist::FOLDER)?, site.as_ref())
         }
+        Command::Publish => release::publish::run(&project),
         Command::Sheets { scenarios, out } => {
             let out = folder(&project, out, "target/sheets")?;
             setup::npm_packages(&project)?;

@@ -2,6 +2,7 @@
 //! the crates. Nothing is optimised, since only the packaging is in question.
 
 mod crates;
+pub mod publish;
 mod wheel;
 
 use anyhow::{Context, Result, ensure};

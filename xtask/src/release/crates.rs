@@ -40,7 +40,7 @@ fn package(project: &Project, options: &[&str]) -> Result<()> {
 }
 
 /// Cargo's metadata of the workspace's crates, but for those with `publish = false`.
-fn published(shell: &Shell) -> Result<Vec<Value>> {
+pub fn published(shell: &Shell) -> Result<Vec<Value>> {
     let metadata = cmd!(shell, "cargo metadata --format-version 1 --no-deps").quiet().read()?;
     let metadata: Value = serde_json::from_str(&metadata)?;
     let packages = metadata["packages"].as_array().context("no packages in the metadata")?;
