@@ -25,11 +25,15 @@ before(async () => {
   for (const name of ["package.json", "package-lock.json"]) cpSync(join("examples", name), join(home, name));
   run(home, "npm", "ci", "--no-audit", "--no-fund");
   const packed = join(home, run(home, "npm", "pack", "--silent", PLAYGROUND_PACKAGE).trim());
-  for (const [kind, source] of Object.entries({ git: `git+${PLAYGROUND_REPOSITORY}`, packed })) {
+  const [, fromGit] = /^npm install (.*git\+URL)/m.exec(blockWith("docs/npm-api.md", "sh", "git+URL").code);
+  const git = fromGit.split(" ").map((word) => word.replace("URL", PLAYGROUND_REPOSITORY));
+  for (const [kind, source] of Object.entries({ git, packed: [packed] })) {
     const folder = join(home, kind);
     cpSync("examples/vite", folder, { recursive: true });
     writeFileSync(join(folder, "package.json"), '{"type": "module"}');
-    run(folder, "npm", "install", "--no-audit", "--no-fund", source);
+    // With the default of npm 12, the manual's command must allow git itself.
+    writeFileSync(join(folder, ".npmrc"), "allow-git=none\n");
+    run(folder, "npm", "install", "--no-audit", "--no-fund", ...source);
   }
   browser = await launch();
 });
