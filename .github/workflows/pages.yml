@@ -10,13 +10,21 @@ concurrency:
   group: pages
 jobs:
   build:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:
       contents: read
       pages: read
     steps:
-      # Fails at once unless Settings → Pages → Source is GitHub Actions.
+      # configure-pages also accepts a site that is deployed from a branch.
+      - name: The source of Pages is GitHub Actions
+        run: |
+          if [[ "$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .build_type)" != workflow ]]; then
+            echo "::error::Set Settings → Pages → Source to GitHub Actions, and run this workflow again."
+            exit 1
+          fi
+        env:
+          GH_TOKEN: ${{ github.token }}
       - id: pages
         uses: actions/configure-pages@v6
       - uses: actions/checkout@v7
@@ -41,7 +49,7 @@ jobs:
           path: dist
   publish:
     needs: build
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       pages: write
       id-token: write

@@ -11,9 +11,8 @@ defaults:
   run:
     shell: bash
 jobs:
-  test:
-    runs-on: ubuntu-latest
-    timeout-minutes: 120
+  version:
+    runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v7
       - name: The tag names the version
@@ -24,23 +23,15 @@ jobs:
             echo "::error::The tag is $GITHUB_REF_NAME; expected $expected, the version in package.json."
             exit 1
           fi
-      - uses: actions/setup-node@v7
-        with:
-          node-version: 20
-      - uses: actions/setup-python@v7
-        with:
-          python-version: "3.12"
-      # With it, .ci/run installs MySQL.
-      - uses: mamba-org/setup-micromamba@v2
-      - run: bash .ci/run --all
-      - name: LaTeX, for the Sphinx recipe
-        run: |
-          sudo apt-get update
-          sudo apt-get install -y --no-install-recommends latexmk texlive-latex-extra texlive-fonts-recommended tex-gyre poppler-utils
-      - run: cargo xtask test --packaging
+
+  test:
+    needs: version
+    uses: ./.github/workflows/tests.yml
+    with:
+      packaging: true
 
   web:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
@@ -110,7 +101,7 @@ jobs:
   draft:
     if: github.ref_type == 'tag'
     needs: [test, web, native]
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       contents: write
     steps:

@@ -1,4 +1,4 @@
-// Debian's PostgreSQL.
+// The PostgreSQL whose programs are in the folder POSTGRES_BIN, or else Debian's.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, writeFileSync } from "node:fs";
@@ -8,9 +8,11 @@ import { openLink } from "./link.mjs";
 import { HOST, defer, freePort, startProcess, temporaryFolder, until } from "./process.mjs";
 
 const DEBIAN = "/usr/lib/postgresql";
-const programs = (existsSync(DEBIAN) ? readdirSync(DEBIAN) : [])
-  .map((version) => join(DEBIAN, version, "bin"))
-  .findLast((folder) => existsSync(join(folder, "initdb")));
+const programs =
+  process.env.POSTGRES_BIN ??
+  (existsSync(DEBIAN) ? readdirSync(DEBIAN) : [])
+    .map((version) => join(DEBIAN, version, "bin"))
+    .findLast((folder) => existsSync(join(folder, "initdb")));
 export const skip = !programs && `no PostgreSQL in ${DEBIAN}: install Debian's package postgresql`;
 
 /** PostgreSQL refuses to run as root. */
