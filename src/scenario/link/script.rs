@@ -71,7 +71,7 @@ fn fault(code: &'static str, message: String) -> ScriptError {
     ScriptError { code, message: message.into() }
 }
 
-pub fn unreadable(part: &str) -> ScriptError {
+fn unreadable(part: &str) -> ScriptError {
     let quoted: String = part.chars().take(QUOTED_MAX).collect();
     let message = format!(
         "“{quoted}” is no part of a script; expected one partition like cut-n3-100-500 (n1 to n3, 0 to \
@@ -126,11 +126,11 @@ impl Script {
     }
 }
 
-pub fn number(word: &str) -> Option<u64> {
+fn number(word: &str) -> Option<u64> {
     word.parse::<u16>().ok().map(u64::from)
 }
 
-pub fn partition(part: &str) -> Option<Partition> {
+fn partition(part: &str) -> Option<Partition> {
     let ["cut", name, from, to] = part.split('-').collect::<Vec<_>>()[..] else { return None };
     let replica = REPLICAS.iter().position(|replica| *replica == name)?;
     let (from_ms, to_ms) = (number(from)?, number(to)?);
@@ -141,7 +141,7 @@ pub fn partition(part: &str) -> Option<Partition> {
     })
 }
 
-pub fn call(part: &str) -> Option<Call> {
+fn call(part: &str) -> Option<Call> {
     let [name, kind, at] = part.split('-').collect::<Vec<_>>()[..] else { return None };
     Some(Call {
         client: CLIENTS.iter().position(|(client, _)| *client == name)?,

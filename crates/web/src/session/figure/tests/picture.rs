@@ -6,9 +6,10 @@ use crate::session::Session;
 use consensus_playground::model::action::ActionKind;
 use consensus_playground::model::ids::NodeId;
 use consensus_playground::model::picture::StepState::{Done, Failed, Lost, Pending};
+use super::listing;
 use consensus_playground::model::picture::{
     CellState, Entry, NodePicture, Outcome, Part, Picture, Row, StepState, Tile, TraceKind,
-    listing, shorter,
+    shorter,
 };
 use consensus_playground::protocol::observation::{Observed, RecentSteps};
 use consensus_playground::scenario::presets;
