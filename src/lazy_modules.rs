@@ -3,9 +3,9 @@
 //! that judges histories, reads sites or checks symmetry.
 
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod frozen;
+pub mod frozen;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod subjects;
+pub mod subjects;
 
 use std::cell::Cell;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -63,14 +63,14 @@ thread_local! {
 }
 
 /// Notes that the code of a part was asked for; the message where nobody can fetch it.
-pub(crate) fn ask_for_part(id: &'static str) -> &'static str {
+pub fn ask_for_part(id: &'static str) -> &'static str {
     MISSING_PART.set(Some(id));
     "this part of the core has not been fetched"
 }
 
 /// The id of that part, if one was asked for since the last call.
 #[cfg(target_arch = "wasm32")]
-pub(crate) fn take_missing_part() -> Option<&'static str> {
+pub fn take_missing_part() -> Option<&'static str> {
     MISSING_PART.take()
 }
 
@@ -81,6 +81,6 @@ pub(crate) fn ask_for_file(reference: &str) {
 
 /// The name of that module, if one was asked for since the last call.
 #[cfg(target_arch = "wasm32")]
-pub(crate) fn take_missing_file() -> Option<String> {
+pub fn take_missing_file() -> Option<String> {
     MISSING_FILE.take()
 }

@@ -1,4 +1,4 @@
-# The linters and both tiers of the tests. release.yml calls this workflow; pages.yml does not wait for it.
+# The linters and all tiers of the tests. release.yml calls this workflow; pages.yml does not wait for it.
 name: tests
 on:
   push:

@@ -7,7 +7,7 @@ thread_local! {
     static MISSING: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-pub(crate) fn add(name: String, lines: Vec<String>) {
+pub fn add(name: String, lines: Vec<String>) {
     FILES.with_borrow_mut(|files| {
         files.retain(|(known, _)| *known != name);
         files.push((name, lines));
@@ -26,6 +26,6 @@ pub(crate) fn file(name: &str) -> Option<Vec<String>> {
 }
 
 /// The names that were noted since the last call, separated by spaces.
-pub(crate) fn take_missing() -> Option<String> {
+pub fn take_missing() -> Option<String> {
     Some(MISSING.take()).filter(|names| !names.is_empty())
 }

@@ -12,7 +12,7 @@ fn find(name: &str) -> Option<&'static str> {
 }
 
 /// Keeps a file for the life of the instance. A build has only one file of each name.
-pub(crate) fn add(name: String, text: String) {
+pub fn add(name: String, text: String) {
     if find(&name).is_none() {
         FILES.with_borrow_mut(|files| files.push((name, text.leak())));
     }
@@ -28,6 +28,6 @@ pub(crate) fn file(name: &str) -> Option<&'static str> {
 }
 
 /// The subject that the page must fetch before it repeats the failed call.
-pub(crate) fn take_missing() -> Option<String> {
+pub fn take_missing() -> Option<String> {
     MISSING.take()
 }

@@ -7,7 +7,7 @@ use super::{Definition, Opaque};
 use crate::model::caveat::Caveat;
 use stdx::{Phrase, phrase};
 
-pub(crate) trait NodeModule: Send + Sync {
+pub trait NodeModule: Send + Sync {
     /// True if Raft's invariants are checked on it.
     fn is_raft(&self) -> bool;
     /// Tests its digest on the steps that a search has recorded.
@@ -21,7 +21,7 @@ pub(crate) trait NodeModule: Send + Sync {
 
 /// How a search compared the states of a module, and whether that was sound.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct DigestCheck {
+pub struct DigestCheck {
     pub has_digest: bool,
     /// The steps that the check has taken from states that the search had merged with others.
     pub compared: u64,

@@ -147,7 +147,7 @@ pub(crate) fn fact(sim: &World, node: NodeId, name: &str) -> Option<String> {
 
 /// Makes sure that the expectations among these steps can be checked. The page fetches the history checker
 /// only then, not when a run is opened.
-pub(crate) fn require_checker(steps: &[Step]) -> Result<(), &'static str> {
+pub fn require_checker(steps: &[Step]) -> Result<(), &'static str> {
     let is_about_history = |step: &Step| matches!(step, Step::Expect(Expectation::History(..)));
     if steps.iter().any(is_about_history) { judge_is_ready() } else { Ok(()) }
 }

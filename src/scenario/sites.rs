@@ -19,7 +19,7 @@ type Reader = fn(&str, &mut Scenario) -> Parsed<()>;
 static READER: OnceLock<Reader> = OnceLock::new();
 
 /// Makes the reader available. The page calls this once it has fetched the code.
-pub(crate) fn set_reader() {
+pub fn set_reader() {
     // The optimiser would turn the only possible value into a direct call.
     READER.get_or_init(|| std::hint::black_box(read_lines as Reader));
 }

@@ -363,7 +363,7 @@ impl Timeline {
 
     /// Goes on with a new branch that ends at the present moment.
     #[cfg(target_arch = "wasm32")]
-    pub(crate) fn end_here(&mut self) -> Result<(), Refusal> {
+    pub fn end_here(&mut self) -> Result<(), Refusal> {
         let Moment { branch, index } = self.cursor;
         self.start_branch()?;
         // As a child, and not a sibling, the new branch has the notes of a branch that is left at its start.

@@ -8,7 +8,7 @@ const DATA_MARKS: [char; 4] = ['=', ':', '"', '\''];
 
 impl Timeline {
     /// The keys, values and site names that no earlier call has returned. A page asks in every frame.
-    pub(crate) fn new_user_words(&mut self) -> Vec<String> {
+    pub fn new_user_words(&mut self) -> Vec<String> {
         let mut words = Vec::new();
         if self.actions_read.is_empty() {
             for site in self.origin.sites().iter() {

@@ -9,7 +9,7 @@
 //! Computation is counted in *work units* and never timed. A result therefore depends only on the run and the
 //! options, not on the machine or on how the computation was divided into calls.
 
-pub(crate) mod cause;
+pub mod cause;
 mod curve;
 mod distance;
 mod escape;
@@ -34,7 +34,7 @@ pub use failure::violated_property;
 pub(crate) use needs::needed_budget;
 pub use report::{Escape, Events, Report, RunReport};
 pub use rules::Remedy;
-pub(crate) use shown::ShownViolation;
+pub use shown::ShownViolation;
 
 use crate::explore::{difference, expect_no_answer};
 use crate::model::action::ActionKind;
@@ -280,7 +280,7 @@ impl Analysis {
 
     /// For each step of the run at index `run`, the term, ballot or view of the acting node afterwards (0 if
     /// no running node acts). Empty for a long run.
-    pub(crate) fn epochs(&self, run: usize) -> Vec<u64> {
+    pub fn epochs(&self, run: usize) -> Vec<u64> {
         let Run { timeline, events, futures, .. } = &self.runs[run];
         if futures.length > curve::DENSE_STEPS_MAX {
             return Vec::new();

@@ -80,7 +80,7 @@ pub struct RunReport {
 #[cfg(target_arch = "wasm32")]
 impl RunReport {
     /// A copy of the report without the sampled chances of failure and the results derived from them.
-    pub(crate) fn without_sample(&self) -> Self {
+    pub fn without_sample(&self) -> Self {
         let (curve, jumps, distances, no_escape_from, turning_step) = Default::default();
         RunReport {
             curve,

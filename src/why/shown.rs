@@ -15,11 +15,10 @@ use crate::timeline::Timeline;
 use crate::world::repair::repairs;
 use crate::world::{Schedule, Status, World};
 
-pub(crate) struct ShownViolation {
+pub struct ShownViolation {
     pub property: Phrase,
     pub reason: Phrase,
     /// True if the scenario itself declares this violation, for example with an `expect` line.
-    #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "the page has no exit status"))]
     pub is_expected: bool,
 }
 

@@ -44,7 +44,7 @@ impl World {
 
     /// The verdict on the invariants of the run so far.
     #[cfg(target_arch = "wasm32")]
-    pub(crate) fn invariants_conclusion(&self) -> stdx::conclusion::Conclusion {
+    pub fn invariants_conclusion(&self) -> stdx::conclusion::Conclusion {
         use stdx::conclusion::{Findings, NOTHING_CHECKED};
         let mut findings = Findings::default();
         for violation in self.violations() {
@@ -287,7 +287,7 @@ impl Config {
     }
 
     /// The module, if one defines the protocol.
-    pub(crate) fn module(&self) -> Option<&dyn crate::protocol::node_module::NodeModule> {
+    pub fn module(&self) -> Option<&dyn crate::protocol::node_module::NodeModule> {
         self.definition.as_ref()?.declarations.module.as_deref()
     }
 
@@ -304,7 +304,7 @@ impl Config {
 
     /// What the invariants of one run leave unchecked.
     #[cfg(target_arch = "wasm32")]
-    pub(crate) fn single_run_caveats(&self) -> Vec<Caveat> {
+    pub fn single_run_caveats(&self) -> Vec<Caveat> {
         let mut caveats = self.source_caveats();
         caveats.retain(|caveat| caveat.kind != "directives");
         if !self.has_only_invariants() {
@@ -317,7 +317,7 @@ impl Config {
 
     /// Why a run without a violation does not show that the invariants hold, if it does not.
     #[cfg(target_arch = "wasm32")]
-    pub(crate) fn single_run_doubt(&self) -> Option<Phrase> {
+    pub fn single_run_doubt(&self) -> Option<Phrase> {
         let mut caveats = self.single_run_caveats().into_iter();
         caveats.find(|it| it.inconclusive || it.kind == "no-invariant").map(|it| it.text)
     }

@@ -48,7 +48,9 @@ fn command_lines() -> Vec<String> {
 }
 
 fn run(line: &str) -> Output {
-    let out = concat!(env!("CARGO_TARGET_TMPDIR"), "/interface-output");
+    // Lines run at the same time, so each has its own file; but `trace` reads the recording of `nodes`.
+    let name = if line.contains("OUT.jsonl") { 0 } else { crc32fast::hash(line.as_bytes()) };
+    let out = &format!("{}/interface-{name}", env!("CARGO_TARGET_TMPDIR"));
     // An output does not replace one of another kind.
     let _ = std::fs::remove_file(out);
     Command::new(env!("CARGO_BIN_EXE_consensus-playground"))
@@ -56,6 +58,17 @@ fn run(line: &str) -> Output {
         .stdin(Stdio::null())
         .output()
         .unwrap()
+}
+
+/// Runs the lines on every core. Each thread takes every nth line, since neighbours take similar times.
+fn run_all(lines: &[String]) -> Vec<(&String, Output)> {
+    let threads = std::thread::available_parallelism().map_or(1, usize::from);
+    let share =
+        |first| Vec::from_iter(lines.iter().skip(first).step_by(threads).map(|it| (it, run(it))));
+    std::thread::scope(|scope| {
+        let started = Vec::from_iter((0..threads).map(|first| scope.spawn(move || share(first))));
+        started.into_iter().flat_map(|thread| thread.join().unwrap()).collect()
+    })
 }
 
 /// Notes the path and type of every value.
@@ -92,8 +105,9 @@ fn command_lines_keep_their_exit_codes_and_json_fields() {
         !(lacks_node
             && matches!(line.split(' ').next(), Some("nodes" | "render" | "test" | "trace")))
     };
-    for line in command_lines().into_iter().filter(is_checked) {
-        let output = run(&line);
+    let lines = command_lines().into_iter().filter(is_checked);
+    let (readers, others): (Vec<_>, Vec<_>) = lines.partition(|line| line.starts_with("trace "));
+    for (line, output) in run_all(&others).into_iter().chain(run_all(&readers)) {
         let refusal = if output.stderr.starts_with(b"error:") { " with an error" } else { "" };
         present.insert(format!("{line} exits {}{refusal}", output.status.code().unwrap()));
         if line.contains("--json") {

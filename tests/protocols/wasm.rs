@@ -52,7 +52,8 @@ fn each_narrated_run_is_the_one_that_a_search_finds() {
     ] {
         let mut search = explore::open(&text::parse(&start).unwrap(), &request).unwrap();
         while search.advance(10_000) == Progress::Running {}
-        let found = explore::counterexample_of(search.scenario(), &search.run().unwrap().unwrap()).unwrap();
+        let found =
+            explore::counterexample_of(search.scenario(), &search.run().unwrap().unwrap()).unwrap();
         let [found, narrated] =
             [found.text, Run::built_in(&format!("raft-rs/{name}")).unwrap().text()].map(|it| {
                 let scenario = text::parse(&it).unwrap();

@@ -202,10 +202,13 @@ fn executable(project: &Project, bench: &str) -> Result<PathBuf> {
     let shell = &project.shell;
     // Dev-dependencies change the library's build, and the files of a cdylib have no hash in their names. In
     // one folder, this build and that of the release binary would replace each other for every table.
-    let messages = cmd!(shell, "cargo bench --no-run --locked --package benches --bench {bench}")
-        .arg("--message-format=json-render-diagnostics")
-        .env("CARGO_TARGET_DIR", project.target.join("benches"))
-        .read()?;
+    let messages = cmd!(
+        shell,
+        "cargo bench --no-run --locked --package benches --all-features --bench {bench}"
+    )
+    .arg("--message-format=json-render-diagnostics")
+    .env("CARGO_TARGET_DIR", project.target.join("benches"))
+    .read()?;
     messages
         .lines()
         .filter_map(|line| serde_json::from_str::<Value>(line).ok())

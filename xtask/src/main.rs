@@ -82,7 +82,7 @@ enum Command {
         #[arg(long, value_name = "DIR")]
         out: Option<PathBuf>,
     },
-    /// Run the short tier of the tests, or with `--all` both tiers and the linters.
+    /// Run the smoke test; with `--short` the tests that a change must pass, with `--all` all of them.
     Test(test::Options),
     /// One step of `test` or `lint`, with its full output.
     #[command(hide = true)]

@@ -11,7 +11,7 @@ use crate::project::{Project, WASM};
 const NAMES: [&str; 3] = ["raft-rs", "omnipaxos", "election"];
 /// The modules that links name by their hash, each with the checksum of its sources. Even a new
 /// version number changes a build, so the committed file is never replaced.
-const RELEASED: [(&str, &str); 2] = [("omnipaxos", "2c4dc16f"), ("election", "2efc7adc")];
+const RELEASED: [(&str, &str); 2] = [("omnipaxos", "324e4c23"), ("election", "9760d055")];
 
 /// The modules, by their names in the package.
 pub fn make(project: &Project, remap: &Remap) -> Result<Files> {

@@ -6,6 +6,7 @@ pub mod native;
 mod node;
 mod outcome;
 mod process;
+mod smoke;
 mod step;
 mod tier;
 mod timing;
@@ -27,18 +28,18 @@ use timing::Timing;
 /// The arguments of `cargo xtask test`.
 #[derive(Args)]
 pub struct Options {
-    /// The linters and both tiers of tests; not `--long` or `--packaging`.
-    #[arg(long, conflicts_with_all = ["quick", "long", "packaging"])]
-    all: bool,
-    /// The linters, and the short tier of the native tests and of those in Node. With `--only`, the short
-    /// tier of those steps.
+    /// The short tier, which a change must pass: every test but the large ones, with a sample of the repeated
+    /// cases. With `--only`, the short tier of those steps.
     #[arg(long)]
-    quick: bool,
+    short: bool,
+    /// The linters and all tests; not `--long` or `--packaging`.
+    #[arg(long, conflicts_with_all = ["short", "long", "packaging"])]
+    all: bool,
     /// The largest exhaustive tests of the consistency checkers, which `--all` leaves out.
-    #[arg(long, conflicts_with_all = ["quick", "only"])]
+    #[arg(long, conflicts_with_all = ["short", "only"])]
     long: bool,
     /// The slow checks of what is shipped, which a release needs: docs, rebuild, install, release.
-    #[arg(long, conflicts_with_all = ["quick", "long", "only"])]
+    #[arg(long, conflicts_with_all = ["short", "long", "only"])]
     packaging: bool,
     /// Run only these steps, with all their cases: fmt, types, oxlint, ruff, clippy, native, clippy-wasm,
     /// pkg, manual, browser, wasm, or those of `--packaging`. Names after `browser` are files of
@@ -68,13 +69,11 @@ impl Options {
     /// The tier, and the steps to run unless `--only` names others.
     fn plan(&self) -> (Tier, Vec<Step>) {
         let (tier, mut steps) = match self {
-            Options { quick: true, .. } => {
-                (Tier::Short, [LINT, &[Step::Native, Step::Wasm]].concat())
-            }
+            Options { short: true, .. } => (Tier::Short, TESTS.to_vec()),
             Options { long: true, .. } => (Tier::Long, vec![Step::Native]),
             Options { packaging: true, .. } => (Tier::All, PACKAGING.to_vec()),
             _ if self.all || !self.only.is_empty() => (Tier::All, [LINT, TESTS].concat()),
-            _ => (Tier::Short, TESTS.to_vec()),
+            _ => (Tier::Smoke, smoke::STEPS.map(|(step, _)| step).to_vec()),
         };
         steps.sort();
         (tier, steps)
@@ -114,13 +113,18 @@ fn run_and_report(
 ) -> Result<()> {
     let logs = project.target.join("xtask");
     println!("The full output of each step goes to {}.", logs.join("STEP.log").display());
-    if settings.tier == Tier::Short {
-        println!("This is the short tier. `--all` adds the large and repeated cases.");
+    let tier = settings.tier;
+    match tier {
+        Tier::Smoke => println!("This is the smoke test. A change must also pass `--short`."),
+        Tier::Short => {
+            println!("This is the short tier. `--all` adds the large and repeated cases.")
+        }
+        Tier::All | Tier::Long => {}
     }
     let runner = Runner { project, settings };
     let (outcomes, total) = Timing::of("total", || run_steps(runner, steps, uses_background));
     let outcomes = outcomes?;
-    print_summary(steps, &outcomes, &total);
+    print_summary(tier, steps, &outcomes, &total);
     if let Some(Outcome { step, failure: Some(failure), .. }) = outcomes.last() {
         let log = logs.join(format!("{}.log", step.name()));
         let (headline, advice) = (step.headline(), step.advice());
@@ -157,6 +161,14 @@ fn run_steps(
     let xtask = std::env::current_exe()?;
     let mut outcomes = Vec::new();
     let mut started = BTreeMap::new();
+    if runner.settings.tier == Tier::Smoke {
+        println!("Compiling the dependencies.");
+        let mut native = StepProcess::start(&runner, &xtask, Step::Native)?;
+        setup::npm_packages(runner.project)?;
+        // Started earlier, the other steps would delay the dependencies, and then leave a core idle.
+        native.wait_for(&[smoke::LIBRARY_BEGUN, "Finished"])?;
+        started.insert(Step::Native, native);
+    }
     for step in BACKGROUND.into_iter().filter(|step| uses_background && steps.contains(step)) {
         // Here, so that two processes never install at once.
         setup::npm_packages(runner.project)?;
@@ -167,7 +179,7 @@ fn run_steps(
         let start = || StepProcess::start(&runner, &xtask, step);
         let outcome = started.remove(&step).map_or_else(start, Ok)?.wait()?;
         // The short tier neither writes nor reads the site.
-        runner.settings.has_site |= step == Step::Manual && runner.settings.tier != Tier::Short;
+        runner.settings.has_site |= step == Step::Manual && !runner.settings.tier.is_sampled();
         let has_failed = outcome.failure.is_some();
         outcomes.push(outcome);
         if has_failed {
@@ -177,13 +189,18 @@ fn run_steps(
     Ok(outcomes)
 }
 
-fn print_summary(steps: &[Step], outcomes: &[Outcome], total: &Timing) {
+fn print_summary(tier: Tier, steps: &[Step], outcomes: &[Outcome], total: &Timing) {
+    let budget = |step| match tier {
+        Tier::Smoke => format!(", budget {:>3} s", smoke::budget(step)),
+        _ => String::new(),
+    };
     println!("\nSummary");
     for outcome in outcomes {
         let headline = outcome.step.headline();
         let (whole, parts): (Vec<_>, Vec<_>) =
             outcome.timings.iter().partition(|timing| timing.name == headline);
-        let whole = whole.first().map(ToString::to_string).unwrap_or_default();
+        let budget = budget(Some(outcome.step));
+        let whole = whole.first().map(|timing| format!("{timing}{budget}")).unwrap_or_default();
         println!("  {headline:<42}{:<7}{whole}  ({})", outcome.verdict(), outcome.counts);
         for timing in parts {
             println!("    {:<47}{timing}", timing.name);
@@ -192,7 +209,7 @@ fn print_summary(steps: &[Step], outcomes: &[Outcome], total: &Timing) {
     for step in &steps[outcomes.len()..] {
         println!("  {:<42}not run", step.headline());
     }
-    println!("  {:<49}{total}", total.name);
+    println!("  {:<49}{total}{}", total.name, budget(None));
     for skip in outcomes.iter().flat_map(|outcome| &outcome.skips) {
         println!("{skip}");
     }
@@ -220,11 +237,11 @@ mod tests {
     }
 
     #[test]
-    fn named_steps_run_all_their_cases_unless_quick() {
+    fn named_steps_run_all_their_cases_unless_short() {
         for (line, tier) in [
-            ("test", Tier::Short),
-            ("test --quick", Tier::Short),
-            ("test --quick --only wasm", Tier::Short),
+            ("test", Tier::Smoke),
+            ("test --short", Tier::Short),
+            ("test --short --only wasm", Tier::Short),
             ("test --only browser share", Tier::All),
             ("test --all", Tier::All),
             ("test --long", Tier::Long),

@@ -121,7 +121,7 @@ fn page(project: &Project) -> Result<()> {
     println!("Rust has changed: building the WebAssembly modules, which takes minutes.");
     // The library embeds a node module, and the WebAssembly embeds the types.
     pkg::build_modules(project, &out)?;
-    rewrite(cmd!(project.shell, "cargo test {PACKAGES...} --profile dev --lib types::"))?;
+    rewrite(cmd!(project.shell, "cargo test {PACKAGES...} --lib types::"))?;
     pkg::build(project, &out)
 }
 

@@ -47,7 +47,7 @@ impl Grade {
 
 impl Assignment {
     /// The request of the search that decides a requirement.
-    pub(crate) fn request(&self, requirement: &Requirement) -> String {
+    pub fn request(&self, requirement: &Requirement) -> String {
         let numbers: Vec<u8> = self.budget.iter().map(|(_, number)| *number).collect();
         format!("{}\nbudget {}", requirement.request.join("\n"), Budget::of_numbers(&numbers))
     }

@@ -26,7 +26,7 @@ use stdx::{Phrase, Say, phrase};
 use crate::scenario::{Language, Scenario, Step};
 use baseline::Baseline;
 use fault::{Fault, Prelude};
-pub(crate) use models::subjects_with_a_table;
+pub use models::subjects_with_a_table;
 use plan::Plan;
 pub use table::{Cell, Latencies, Row, Table};
 use trial::Trial;
@@ -111,7 +111,7 @@ impl Experiment {
 
     /// True once the runs with each site as leader and on each shard are complete. Until then, the table may
     /// miss a lost write.
-    pub(crate) fn has_worst_cases(&self) -> bool {
+    pub fn has_worst_cases(&self) -> bool {
         let has_preludes = |it: &Sample| it.cases.len() > self.plan.faults.len();
         self.seeds_used() >= self.plan.samples_min
             && self.untried.is_empty()

@@ -83,7 +83,7 @@ const MODELS: &[Model] = &[
 
 /// The ids of the built-in protocols and models that have a table of failures with this number of nodes. The
 /// page lists them without loading them.
-pub(crate) fn subjects_with_a_table(nodes: u16) -> Vec<&'static str> {
+pub fn subjects_with_a_table(nodes: u16) -> Vec<&'static str> {
     MODELS.iter().filter(|it| it.nodes_min <= nodes).map(|it| it.id).collect()
 }
 

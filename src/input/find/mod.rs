@@ -72,7 +72,6 @@ pub enum Unchecked {
 #[derive(Default)]
 pub struct Survey {
     pub found: Vec<Found>,
-    #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "for `check`"))]
     pub unchecked: Vec<(usize, Unchecked)>,
 }
 

@@ -18,7 +18,7 @@ mod read;
 mod shared_actions;
 mod source_code;
 mod state;
-pub(crate) mod symmetry;
+pub mod symmetry;
 mod view;
 
 use std::sync::Arc;

@@ -25,7 +25,7 @@ struct Analysis {
 static ANALYSIS: OnceLock<Analysis> = OnceLock::new();
 
 /// Makes the analysis available. The page calls this once it has fetched the code.
-pub(crate) fn provide() {
+pub fn provide() {
     let analysis = Analysis {
         check: Program::asymmetries,
         renamer: |program, nodes, settings, is_ordered| {

@@ -80,14 +80,14 @@ type Constructor = fn(&World) -> Option<Box<dyn CodeReader>>;
 static CONSTRUCTOR: OnceLock<Constructor> = OnceLock::new();
 
 /// Registers the tracer for `reader`. The web page calls this once it has downloaded the tracer's code.
-pub(crate) fn provide() {
+pub fn provide() {
     let constructor: Constructor = |world| Some(Box::new(Tracing::of(world)?));
     // Without `black_box`, the optimiser would call the tracer directly, and it could not be loaded lazily.
     CONSTRUCTOR.get_or_init(|| std::hint::black_box(constructor));
 }
 
 #[cfg(target_arch = "wasm32")]
-pub(crate) fn is_provided() -> bool {
+pub fn is_provided() -> bool {
     CONSTRUCTOR.get().is_some()
 }
 

@@ -12,7 +12,7 @@
 //! way from there to the cause is a [rule of thumb](blame), so the headline says "suspect" if they differ.
 
 mod blame;
-pub(crate) mod code;
+pub mod code;
 mod race;
 mod state_graph;
 #[cfg(test)]

@@ -10,13 +10,10 @@ use super::timing::part;
 use crate::project::Project;
 use crate::setup;
 
-/// The packages that are tested together. With xtask its large dependencies would get other features, and be
-/// built again.
-pub const PACKAGES: [&str; 4] = ["--workspace", "--exclude", "xtask", "--locked"];
-
-/// Unit tests compile each library again, and are too short to repay optimisation.
-const UNIT: [&str; 3] = ["--profile", "dev", "--lib"];
-const INTEGRATION: [&str; 2] = ["--test", "*"];
+/// The packages that are tested together. With the two of xtask/, the dependencies would get other features
+/// and be built again. The smoke test has a build of its own.
+pub const PACKAGES: [&str; 5] =
+    ["--workspace", "--exclude=xtask", "--exclude=splitter", "--exclude=smoke", "--locked"];
 
 /// A test binary.
 struct Binary {
@@ -33,9 +30,13 @@ pub fn run(project: &Project, tier: Tier) -> Result<()> {
     setup::node(project)?;
     setup::python(project)?;
     let builds = [
-        ("unit tests", [&PACKAGES[..], &UNIT].concat()),
-        ("xtask's tests", vec!["--package", "xtask", "--locked", "--profile", "dev"]),
-        ("integration tests", [&PACKAGES[..], &INTEGRATION].concat()),
+        ("the tests", [&PACKAGES[..], &["--tests"]].concat()),
+        // They are examples, and too short to repay optimisation.
+        ("xtask's tests", vec!["--package=xtask", "--locked", "--profile=dev", "--examples"]),
+        (
+            "the splitter's tests",
+            vec!["--package=splitter", "--locked", "--profile=dev", "--examples"],
+        ),
     ];
     for (name, selection) in builds {
         let name = format!("building {name}");

@@ -3,6 +3,7 @@
 use anyhow::{Context, Result, ensure};
 use std::path::PathBuf;
 
+use super::smoke;
 use super::tier::Tier;
 use crate::project::Project;
 
@@ -23,21 +24,31 @@ pub fn test_files(project: &Project, folder: &str) -> Result<Vec<PathBuf>> {
     Ok(files)
 }
 
+/// The test files of a folder from which a tier takes tests.
+pub fn files_of_tier(project: &Project, folder: &str, tier: Tier) -> Result<Vec<PathBuf>> {
+    let names: &[&str] = match (tier, folder) {
+        (Tier::Smoke, "tests/wasm") => &smoke::IN_NODE,
+        (Tier::Smoke, "tests/browser") => &smoke::IN_CHROMIUM,
+        _ => return test_files(project, folder),
+    };
+    Ok(names.iter().map(|name| project.root.join(format!("{folder}/{name}.test.mjs"))).collect())
+}
+
 /// The arguments of `node --test` for a tier of a folder whose short tests are tagged.
 pub fn selection(project: &Project, folder: &str, tier: Tier) -> Result<Vec<PathBuf>> {
-    if tier != Tier::Short {
+    if !tier.is_sampled() {
         return test_files(project, folder);
     }
     let mut arguments = vec![format!("--test-name-pattern={SHORT_TAG}$").into()];
-    arguments.extend(short_tests(project, folder)?.into_iter().map(|(file, _)| file));
+    arguments.extend(short_tests(project, folder, tier)?.into_iter().map(|(file, _)| file));
     arguments.dedup();
     Ok(arguments)
 }
 
 /// The file and title of each tagged test.
-pub fn short_tests(project: &Project, folder: &str) -> Result<Vec<(PathBuf, String)>> {
+pub fn short_tests(project: &Project, folder: &str, tier: Tier) -> Result<Vec<(PathBuf, String)>> {
     let mut tests = Vec::new();
-    for file in test_files(project, folder)? {
+    for file in files_of_tier(project, folder, tier)? {
         let source = project.shell.read_file(&file)?;
         let file = file.strip_prefix(&project.root)?;
         tests.extend(

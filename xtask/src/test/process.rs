@@ -35,6 +35,18 @@ impl StepProcess {
         Ok(StepProcess { step, process, log })
     }
 
+    /// Waits until the step has logged one of these texts, or has ended.
+    pub fn wait_for(&mut self, words: &[&str]) -> Result<()> {
+        while self.process.try_wait()?.is_none() {
+            let text = String::from_utf8_lossy(&fs::read(&self.log)?).into_owned();
+            if words.iter().any(|words| text.contains(words)) {
+                break;
+            }
+            std::thread::sleep(PROGRESS_INTERVAL);
+        }
+        Ok(())
+    }
+
     /// Waits for the step, and prints the name of each part as it begins.
     pub fn wait(mut self) -> Result<Outcome> {
         let mut printed = 0;

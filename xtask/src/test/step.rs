@@ -8,7 +8,7 @@ use xshell::{Cmd, cmd};
 use super::node::{self, REPORTER, test_files};
 use super::outcome::{Counts, SKIPPED};
 use super::tier::Tier;
-use super::{linters, native};
+use super::{linters, native, smoke};
 use crate::project::Project;
 use crate::{dist, install, npm, pkg, release, setup};
 
@@ -158,10 +158,14 @@ impl Runner<'_> {
                 cmd!(shell, "node {oxfmt} --check").run()?;
             }
             Step::Clippy => {
-                cmd!(shell, "cargo clippy --workspace --all-targets --locked -- -D warnings")
-                    .run()?;
+                cmd!(
+                    shell,
+                    "cargo clippy --workspace --all-targets --all-features --locked -- -D warnings"
+                )
+                .run()?;
             }
             Step::ClippyWasm => pkg::compile::lint(project)?,
+            Step::Native if self.settings.tier == Tier::Smoke => smoke::native(project)?,
             Step::Native => native::run(project, self.settings.tier)?,
             Step::Pkg => pkg::freshness::check(project)?,
             Step::Rebuild => pkg::freshness::check_rebuild(project)?,
@@ -173,11 +177,12 @@ impl Runner<'_> {
             Step::Wasm => self.wasm()?,
             Step::Oxlint => linters::oxlint(project)?,
             Step::Ruff => linters::ruff(project)?,
-            Step::Browser if self.settings.tier == Tier::Short => {
+            Step::Browser if self.settings.tier.is_sampled() => {
                 match setup::find_or_fetch_chromium(project)? {
                     Some(chromium) => self.browser(&chromium)?,
                     None => {
-                        print!("{}", skip_browser(project, std::env::var("CI").ok().as_deref())?)
+                        let ci = std::env::var("CI").ok();
+                        print!("{}", skip_browser(project, self.settings.tier, ci.as_deref())?)
                     }
                 }
             }
@@ -194,9 +199,9 @@ impl Runner<'_> {
         let (project, tier) = (self.project, self.settings.tier);
         setup::npm_packages(project)?;
         let (mut shared, mut files) = (Vec::new(), Vec::new());
-        for file in test_files(project, "tests/wasm")? {
+        for file in node::files_of_tier(project, "tests/wasm", tier)? {
             // With all cases, a file runs long enough to repay its own process.
-            if tier == Tier::Short && node::can_share_core(&project.shell.read_file(&file)?) {
+            if tier.is_sampled() && node::can_share_core(&project.shell.read_file(&file)?) {
                 shared.push(file);
             } else {
                 files.push(file);
@@ -240,7 +245,7 @@ impl Runner<'_> {
         let project = self.project;
         setup::npm_packages(project)?;
         let mut command = cmd!(project.shell, "node --test {REPORTER} --test-concurrency=3");
-        if self.settings.tier != Tier::Short {
+        if !self.settings.tier.is_sampled() {
             command = command.env("CHROMIUM_PATH", setup::chromium(project)?);
         }
         self.test_shipped_files(command, "tests/manual")
@@ -253,7 +258,7 @@ impl Runner<'_> {
             .env("PLAYGROUND_SHIPPED", "1")
             .env("PLAYGROUND_BINARY", self.binary()?);
         // The site needs mdBook, which can take minutes to install.
-        if self.settings.tier != Tier::Short {
+        if !self.settings.tier.is_sampled() {
             command = command.env("PLAYGROUND_DIST", self.site()?);
         }
         Ok(command.run()?)
@@ -278,7 +283,10 @@ impl Runner<'_> {
 
     /// A copy of the playground's binary, which no other build replaces.
     fn binary(&self) -> Result<PathBuf> {
-        native::build_binary(self.project)?;
+        match self.settings.tier {
+            Tier::Smoke => smoke::build_binary(self.project)?,
+            _ => native::build_binary(self.project)?,
+        }
         let copy = self.project.binary("xtask");
         self.project.shell.copy_file(self.project.binary("debug"), &copy)?;
         Ok(copy)
@@ -293,11 +301,11 @@ impl Runner<'_> {
     }
 }
 
-/// The log of the short tier's browser step on a machine without a browser. `ci` is the variable `CI`.
-fn skip_browser(project: &Project, ci: Option<&str>) -> Result<String> {
+/// The log of a sampled tier's browser step on a machine without a browser. `ci` is the variable `CI`.
+fn skip_browser(project: &Project, tier: Tier, ci: Option<&str>) -> Result<String> {
     let reason = setup::NO_CHROMIUM.replace('\n', " ");
     ensure!(!matches!(ci, Some("true" | "1")), "{reason}\nWith CI=true, this is a failure.");
-    let tests = node::short_tests(project, "tests/browser")?;
+    let tests = node::short_tests(project, "tests/browser", tier)?;
     let mut log = String::new();
     for (file, title) in &tests {
         log += &format!("{SKIPPED}{}: {title}\n", file.display());
@@ -315,7 +323,11 @@ mod tests {
     fn a_missing_browser_is_an_explained_skip_and_fails_in_ci() {
         let project = Project::open().unwrap();
         for ci in [None, Some("false")] {
-            let outcome = Outcome::read(Step::Browser, true, &skip_browser(&project, ci).unwrap());
+            let outcome = Outcome::read(
+                Step::Browser,
+                true,
+                &skip_browser(&project, Tier::Short, ci).unwrap(),
+            );
             assert_eq!(outcome.verdict(), "SKIPPED");
             assert!(outcome.counts.skipped > 20);
             let text = outcome.skips.concat();
@@ -323,7 +335,7 @@ mod tests {
                 text.contains("end-to-end.test.mjs: a newcomer") && text.contains("CHROMIUM_PATH")
             );
         }
-        let error = skip_browser(&project, Some("true")).unwrap_err().to_string();
+        let error = skip_browser(&project, Tier::Short, Some("true")).unwrap_err().to_string();
         assert!(error.contains("CHROMIUM_PATH") && error.ends_with("is a failure."), "{error}");
     }
 }

@@ -5,10 +5,12 @@
 //! [`super::side`] see a side's own node numbers.
 
 use crate::bands::{Reach, Run};
-use consensus_playground::model::ids::{EndpointSet, NodeId};
+use consensus_playground::model::ids::EndpointSet;
 use consensus_playground::scenario::Scenario;
-use consensus_playground::scenario::comparison::{Comparison, FaultKind, Plan, moved, renumbered, with_helper};
-use stdx::{Phrase, Say};
+use consensus_playground::scenario::comparison::{
+    Comparison, FaultKind, Plan, moved, renumbered, with_helper,
+};
+use stdx::Phrase;
 
 pub struct Contender {
     pub header: Scenario,

@@ -1,7 +1,8 @@
 //! The plan of requests and faults that a script stands for, the values that it writes, and its edits.
 
 use super::{
-    CALL_MS_MAX, CLIENTS, Call, END_MS, Partition, Script, ScriptError, call, number, partition, unreadable,
+    CALL_MS_MAX, CLIENTS, Call, END_MS, Partition, Script, ScriptError, call, number, partition,
+    unreadable,
 };
 use crate::model::ids::{ClientId, EndpointSet, NodeId};
 use crate::model::operation::Operation;

@@ -2,14 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use super::listing;
 use crate::session::Session;
 use consensus_playground::model::action::ActionKind;
 use consensus_playground::model::ids::NodeId;
 use consensus_playground::model::picture::StepState::{Done, Failed, Lost, Pending};
-use super::listing;
 use consensus_playground::model::picture::{
-    CellState, Entry, NodePicture, Outcome, Part, Picture, Row, StepState, Tile, TraceKind,
-    shorter,
+    CellState, Entry, NodePicture, Outcome, Part, Picture, Row, StepState, Tile, TraceKind, shorter,
 };
 use consensus_playground::protocol::observation::{Observed, RecentSteps};
 use consensus_playground::scenario::presets;

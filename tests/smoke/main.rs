@@ -1,0 +1,113 @@
+//! A few cases of each native layer, quick enough for an unoptimised build. `cargo xtask test` builds the
+//! command first, and runs these tests.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use consensus_playground::api::{Run, Verdict, check_history};
+use consensus_playground::scenario::{presets, text, transcript};
+
+/// The protocols that the playground began with. Each of their rules has a scenario that breaks without it.
+const FIRST_PROTOCOLS: [&str; 5] =
+    ["raft", "paxos", "primary_backup", "quorum", "two_phase_commit"];
+
+fn root() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
+}
+
+fn is_first(id: &str) -> bool {
+    FIRST_PROTOCOLS.iter().any(|protocol| id.split('/').next() == Some(protocol))
+}
+
+fn assert_golden(presets: impl Iterator<Item = presets::Preset>) {
+    let mut count = 0;
+    for presets::Preset { id, text } in presets {
+        let report = transcript::report(&text::parse(text).unwrap());
+        assert_eq!(report.failures, [""; 0], "{id}");
+        let golden = fs::read_to_string(root().join(format!("tests/golden/{id}.txt"))).unwrap();
+        for (number, (found, expected)) in
+            (1..).zip(report.lines.join("\n").lines().zip(golden.lines()))
+        {
+            assert_eq!(found, expected, "tests/golden/{id}.txt:{number}");
+        }
+        assert_eq!(report.lines.join("\n") + "\n", golden, "{id}");
+        count += 1;
+    }
+    assert!(count > 50, "{count} scenarios");
+}
+
+#[test]
+fn every_scenario_of_the_first_protocols_has_its_transcript() {
+    assert_golden(presets::all().into_iter().filter(|preset| is_first(preset.id)));
+}
+
+#[test]
+fn a_sample_of_the_other_scenarios_has_its_transcripts() {
+    assert_golden(presets::all().into_iter().filter(|preset| !is_first(preset.id)).step_by(5));
+}
+
+#[test]
+fn a_sample_of_the_stored_links_replays() {
+    let mut files = Vec::from_iter(fs::read_dir(root().join("tests/stored/links/runs")).unwrap());
+    files.sort_by_key(|file| file.as_ref().unwrap().path());
+    let texts = files.into_iter().map(|file| fs::read_to_string(file.unwrap().path()).unwrap());
+    let links = String::from_iter(texts);
+    assert!(links.lines().count() > 500);
+    for line in links.lines().step_by(23) {
+        let (name, link) = line.split_once('\t').unwrap();
+        let run = Run::from_link(link).unwrap_or_else(|error| panic!("{name}: {error}"));
+        assert_eq!(run.warnings(), [""; 0], "{name}");
+    }
+}
+
+#[test]
+fn the_first_protocols_survive_random_faults() {
+    for protocol in FIRST_PROTOCOLS {
+        let sweep = Run::parse(&format!("protocol {protocol}")).unwrap().sweep(1..=2).unwrap();
+        assert!(sweep.failures.is_empty(), "{protocol}: {:?}", sweep.failures);
+    }
+}
+
+#[test]
+fn a_search_finds_a_counterexample_only_without_the_rule() {
+    let search = |header| {
+        let run = Run::parse(header).unwrap();
+        run.explore().budget("operations=1,crashes=1,timers=1").finish().unwrap()
+    };
+    let broken = search("protocol paxos\nwithout durable-promise");
+    let link = broken.counterexample().expect("a counterexample").link().unwrap();
+    assert!(!Run::from_link(&link).unwrap().violations().is_empty());
+    assert!(search("protocol paxos").holds());
+}
+
+#[test]
+fn a_stale_read_is_not_linearizable() {
+    let verdict = |found| {
+        let write = r#"{"client":1,"call":0,"return":1,"do":"write","value":"1"}"#;
+        let read = format!(r#"{{"client":2,"call":2,"return":3,"do":"read","found":{found}}}"#);
+        check_history(&format!("{write}\n{read}"), "linearizable").unwrap()
+    };
+    assert_eq!(verdict(r#""1""#), Verdict::Holds);
+    assert!(matches!(verdict("null"), Verdict::Violated { .. }));
+}
+
+#[test]
+fn each_main_command_ends_with_its_verdict() {
+    let binary = std::env::var_os("PLAYGROUND_BINARY").expect("run `cargo xtask test`");
+    for (line, status, words) in [
+        ("run raft/figure-8", 0, "n1"),
+        ("check tests/stored/files/unmet.txt", 1, "iolated"),
+        ("history tests/stored/files/stale.csv", 1, "iolated"),
+        ("sql tests/stored/files/orders.sql", 1, "iolated"),
+        ("explore tests/stored/files/design.py", 1, "iolated"),
+        ("why paxos/late-accept-without-the-rule", 0, "n1"),
+        ("run no/such-scenario", 2, "error:"),
+    ] {
+        let output =
+            Command::new(&binary).args(line.split(' ')).current_dir(root()).output().unwrap();
+        let printed = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+        assert_eq!(output.status.code(), Some(status), "{line}: {printed}");
+        assert!(printed.contains(words), "{line}: {printed}");
+    }
+}
