@@ -70,8 +70,8 @@ export function installProbe() {
         app().run.playground.meters = () => meters;
         app().run.refresh("jump");
       },
-      /** Makes the worker that checks histories report a failure of its second job. */
-      failWorker: (worker, message) => worker.onmessage({ data: { kind: "failed", id: 1, message } }),
+      /** Makes the worker that checks histories report a failure of its first check, which is its second request. */
+      failWorker: (worker, failure) => worker.onmessage({ data: { id: 2, failure } }),
       /** The sizes of quorums as they are drawn, and the names of the nodes that all of them share. */
       async quorums(nodes, sizes) {
         const { namesOf, quorumSets } = await import("/core/quorums.js");
@@ -84,17 +84,10 @@ export function installProbe() {
 
       /** The messages between the page and its workers, for idle.mjs. */
       workers: {
-        /** True if a message to a worker gets an answer of its own; `earlier` are those that it got before. */
-        isRequest: ({ kind, id }, earlier) =>
-          kind === "picture"
-            ? earlier.findLast((message) => message.kind === "judge")?.id === id
-            : kind !== undefined && !["stop", "pause", "caption"].includes(kind),
+        /** True if an answer follows a message to a worker. After `go`, that is the answer to the paused search. */
+        isRequest: ({ kind, id }) => id !== undefined || kind === "go",
         /** True if a worker's message is its last about a request. */
-        isAnswer: (request, { kind, id }) =>
-          kind !== undefined &&
-          !["progress", "opened", "standing"].includes(kind) &&
-          (kind === "failed" || (id ?? 0) >= (request.id ?? 0)) &&
-          (kind !== "picture" || request.kind === "picture"),
+        isAnswer: (request, reply) => "id" in reply && !("progress" in reply) && reply.id === (request.id ?? reply.id),
       },
 
       programs: withGetters({}, { frame: () => programs()?.frame, events: () => programs()?.recording.events }),

@@ -1,48 +1,44 @@
-// One order for the search worker, as a promise: for callers that need the result and show no progress.
+// One request to the search worker, as a promise: for callers that need the result and show no progress.
 
+import { WorkerClient } from "../../lib/rpc.js";
 import { searchWorker } from "../../lib/workers.js";
+import { phraseOf } from "../errors.js";
 import { withModule } from "../user-modules.js";
 
+/** @import { Handlers, Progress } from "./search-worker.js" */
 /**
- * @typedef {{view?: import("./search.js").View, counterexample?: import("./search.js").Counterexample | null,
- *   survey?: import("../../../crates/web/types/types.js").Survey, grade?: "met" | "failed" | "undecided", problem?: string,
+ * @typedef {{view?: import("./search.js").View, story?: import("./search.js").Story | null,
+ *   survey?: import("../../../src/page/types.js").Survey, grade?: "met" | "failed" | "undecided", problem?: import("../../i18n/phrase.js").Phrase,
  *   isSampled?: boolean, conclusion?: import("../../../pkg/consensus_playground.js").Conclusion}} Result
+ * @typedef {Partial<Awaited<ReturnType<Handlers["grade"]>> & Awaited<ReturnType<Handlers["survey"]>>>} Answer
  */
 
 /**
- * @param {import("./search-worker.js").Job} job
+ * @template {"hint" | "grade" | "survey"} Kind
+ * @param {Kind} kind
+ * @param {Parameters<Handlers[Kind]>[0]} job
  * @param {AbortSignal} signal ends the worker
  * @returns {Promise<Result | null>} null if it was aborted
  */
-export function runJob(job, signal) {
-  return new Promise((resolve) => {
-    if (signal.aborted) return resolve(null);
-    const worker = searchWorker();
-    /** @type {Result["view"]} */
-    let view;
-    const end = (/** @type {Result | null} */ result) => {
-      worker.terminate();
-      resolve(result);
-    };
-    signal.addEventListener("abort", () => end(null));
-    worker.onerror = (event) => {
-      event.preventDefault();
-      end({ problem: event.message || "the worker has stopped" });
-    };
-    worker.onmessage = ({ data }) => {
-      if (data.kind === "progress") view = data.view;
-      else
-        end({
-          view,
-          counterexample: data.counterexample,
-          survey: data.survey,
-          grade: data.grade,
-          conclusion: data.conclusion,
-          problem: data.why,
-          isSampled: data.report?.isSampled,
-        });
-    };
-    worker.postMessage(withModule(job));
-    worker.postMessage({ kind: "caption", caption: { language: "en", title: "", note: "" } });
-  });
+export async function runJob(kind, job, signal) {
+  if (signal.aborted) return null;
+  /** @type {WorkerClient<Handlers>} */
+  const worker = new WorkerClient(searchWorker());
+  /** @type {Result["view"]} */
+  let view;
+  const result = worker
+    .ask(kind, withModule(job), (/** @type {Progress} */ progress) => (view = progress.view))
+    .then(
+      (/** @type {Answer} */ { why, report, ...rest }) => ({
+        ...rest,
+        view,
+        problem: why,
+        isSampled: report?.isSampled,
+      }),
+      (error) => ({ view, problem: phraseOf(error) }),
+    );
+  worker.tell("caption", { caption: { language: "en", title: "", note: "" } });
+  /** @type {Promise<null>} */
+  const aborted = new Promise((resolve) => signal.addEventListener("abort", () => resolve(null)));
+  return Promise.race([aborted, result]).finally(() => worker.end());
 }

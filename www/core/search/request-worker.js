@@ -1,13 +1,16 @@
 // Requests to a computation that a search worker holds, as promises.
 
+import { WorkerClient } from "../../lib/rpc.js";
 import { searchWorker } from "../../lib/workers.js";
+import { phraseOf } from "../errors.js";
 import { fieldsOf } from "../fields.js";
 import { inEnglish } from "../../i18n/phrase.js";
 import { withModule } from "../user-modules.js";
 
 /** @template Answers the type of the answer to each request */
 export class RequestWorker {
-  #worker = searchWorker();
+  /** @type {WorkerClient<import("./search-worker.js").Handlers>} */
+  #worker = new WorkerClient(searchWorker());
   /** The last request, which the next waits for. @type {Promise<unknown>} */
   #last = Promise.resolve();
 
@@ -25,19 +28,10 @@ export class RequestWorker {
    * @returns {Promise<Answers[Request]>}
    */
   ask(request, fields, text = "") {
-    const worker = this.#worker;
-    /** @returns {Promise<Answers[Request]>} */
     const send = () =>
-      new Promise((resolve, reject) => {
-        worker.onerror = (event) => {
-          event.preventDefault();
-          reject(new Error(event.message || "the worker has stopped"));
-        };
-        worker.onmessage = ({ data }) => {
-          if (data.kind === "failed") reject(Object.assign(new Error(inEnglish(data.why)), { phrase: data.why }));
-          else resolve(data.answer);
-        };
-        worker.postMessage(withModule({ kind: this.kind, text, fields: fieldsOf({ request, ...fields }) }));
+      this.#worker.ask(this.kind, withModule({ text, fields: fieldsOf({ request, ...fields }) })).catch((error) => {
+        const phrase = phraseOf(error);
+        throw Object.assign(new Error(inEnglish(phrase)), { phrase });
       });
     const answer = this.#last.then(send);
     this.#last = answer;
@@ -45,7 +39,6 @@ export class RequestWorker {
   }
 
   end() {
-    this.#worker.onmessage = null;
-    this.#worker.terminate();
+    this.#worker.end();
   }
 }

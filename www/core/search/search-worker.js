@@ -18,6 +18,7 @@ import {
 } from "../../../pkg/consensus_playground.js";
 import { callCoreAsync, start } from "../engine.js";
 import { inPhrases } from "../../i18n/phrase.js";
+import { serve, yieldToCalls } from "../../lib/rpc.js";
 import { phrased } from "../phrased.js";
 import { addModuleBytes } from "../user-modules.js";
 
@@ -28,18 +29,11 @@ const TELL_EVERY_MS = 200;
 /** @typedef {import("./search.js").Caption} Caption */
 /** @typedef {import("./search.js").Counterexample} Counterexample */
 /**
- * @typedef {{kind: "explore", text: string, request: string} | {kind: "survey", text: string, seeds: number}
- *   | {kind: "hint", text: string, challenge: import("../../../crates/web/types/types.js").Challenge}
- *   | {kind: "why", text: string, fields: string} | {kind: "failures", text: string, fields: string}
- *   | {kind: "table", text: string, fields: string}
- *   | {kind: "grade", text: string, source: string, index: number, isGoal: boolean}} Job
+ * @typedef {{text: string, moduleBytes?: Uint8Array}} Scenario with the user's module, if it names one
+ * @typedef {{view: import("./search.js").View, searchedMs: number, memoryBytes: number}} Progress
+ * @typedef {(progress: Progress) => void} OnProgress
+ * @typedef {typeof handlers} Handlers
  */
-/** @typedef {Job | {kind: "pause"} | {kind: "go"} | {kind: "caption", caption: Caption}} Order */
-
-const scope =
-  /** @type {{postMessage(message: unknown): void, onmessage: ((event: MessageEvent<Order>) => void) | null}} */ (
-    /** @type {unknown} */ (self)
-  );
 
 /** @type {ReturnType<typeof start> | undefined} */
 let started;
@@ -51,50 +45,56 @@ let hear = () => {};
 /** Those words: the page knows them as soon as it has been told of a finding. @type {Promise<Caption>} */
 const captioned = new Promise((resolve) => (hear = resolve));
 
-scope.onmessage = ({ data }) => {
-  if ("text" in data) {
-    work(data).catch((error) => scope.postMessage({ kind: "failed", ...reason(error) }));
-    return;
-  }
-  if (data.kind === "caption") {
-    hear(data.caption);
-    return;
-  }
-  paused = data.kind === "pause";
-  if (!paused) goOn();
+const handlers = {
+  /** @param {Scenario & {request: string}} job @param {OnProgress} onProgress */
+  explore: (job, onProgress) => explore(job, () => job.request, onProgress),
+  /** @param {Scenario & {challenge: import("../../../src/page/types.js").Challenge}} job @param {OnProgress} onProgress */
+  hint({ challenge, ...job }, onProgress) {
+    return explore(job, () => hintRequest(challenge.start, challenge.solution, challenge.goal), onProgress);
+  },
+  /** @param {Scenario & {source: string, index: number, isGoal: boolean}} job @param {OnProgress} onProgress */
+  grade: (job, onProgress) => explore(job, () => requirementRequest(job.source, job.index), onProgress),
+  /** @param {Scenario & {seeds: number}} job */
+  async survey(job) {
+    await prepare(job);
+    return { survey: await callCoreAsync(() => surveyOf(job.text, job.seeds)) };
+  },
+  why: answering(whyAnswer),
+  failures: answering(failuresAnswer),
+  table: answering(tableAnswer),
+  pause() {
+    paused = true;
+  },
+  go() {
+    paused = false;
+    goOn();
+  },
+  /** @param {{caption: Caption}} notice */
+  caption: ({ caption }) => hear(caption),
 };
 
-/** @param {unknown} error */
-function reason(error) {
-  const known = typeof error === "object" && error !== null && !(error instanceof Error) && "message" in error;
-  // An error in the core's words is about the request; anything else is a core that went down.
-  return known ? { why: Object(error).phrase ?? error.message, down: false } : { why: String(error), down: true };
+serve(handlers);
+
+/** Starts the core, and gives it the scenario's module. @param {Scenario} scenario */
+async function prepare({ moduleBytes }) {
+  const core = await (started ??= start());
+  if (moduleBytes) await addModuleBytes(moduleBytes);
+  return core;
 }
 
-/** @param {Job & {moduleBytes?: Uint8Array}} job */
-async function work(job) {
-  const { memory } = await (started ??= start());
-  if (job.moduleBytes) await addModuleBytes(job.moduleBytes);
-  if (job.kind === "survey") {
-    scope.postMessage({ kind: "done", survey: await callCoreAsync(() => surveyOf(job.text, job.seeds)) });
-  } else if (job.kind === "why") {
-    const answer = await phrased(() => whyAnswer(job.fields, job.text));
-    scope.postMessage({ kind: "done", answer });
-  } else if (job.kind === "failures") {
-    scope.postMessage({ kind: "done", answer: await phrased(() => failuresAnswer(job.fields, job.text)) });
-  } else if (job.kind === "table") {
-    const answer = await phrased(() => tableAnswer(job.fields, job.text));
-    scope.postMessage({ kind: "done", answer });
-  } else if (job.kind === "hint") {
-    const { start, solution, goal } = job.challenge;
-    await explore(job, await callCoreAsync(() => hintRequest(start, solution, goal)), memory);
-  } else if (job.kind === "grade") {
-    await explore(job, await callCoreAsync(() => requirementRequest(job.source, job.index)), memory);
-  } else await explore(job, job.request, memory);
+/** The handler for a computation that the core holds between requests. @param {(fields: string, text: string) => any} answer */
+function answering(answer) {
+  return async (/** @type {Scenario & {fields: string}} */ job) => {
+    await prepare(job);
+    return phrased(() => answer(job.fields, job.text));
+  };
 }
 
-/** @param {{text: string, isGoal?: boolean}} job @param {string} request @param {WebAssembly.Memory} memory */
-async function explore({ text, isGoal }, request, memory) {
+/** @param {Scenario & {isGoal?: boolean}} job @param {() => string} makeRequest @param {OnProgress} onProgress */
+async function explore(job, makeRequest, onProgress) {
+  const { text, isGoal } = job;
+  const { memory } = await prepare(job);
+  const request = await callCoreAsync(makeRequest);
   const explorer = await callCoreAsync(() => Explorer.fromText(text, request));
   let word = "running";
   let states = 64;
@@ -102,8 +102,7 @@ async function explore({ text, isGoal }, request, memory) {
     toldAt = 0;
   const tell = () => {
     toldAt = performance.now();
-    scope.postMessage({
-      kind: "progress",
+    onProgress({
       view: inPhrases(Playground, () => explorer.view()),
       searchedMs,
       memoryBytes: memory.buffer.byteLength,
@@ -121,7 +120,7 @@ async function explore({ text, isGoal }, request, memory) {
     const fitting = states * (SLICE_MS / Math.max(tookMs, 0.1));
     states = Math.max(1, Math.round(Math.min(states * 2, Math.max(states / 2, fitting))));
     if (performance.now() - toldAt > TELL_EVERY_MS) tell();
-    await yieldToBrowser();
+    await yieldToCalls();
   }
   tell();
   const counterexample = word === "found" ? await told(explorer, text) : null;
@@ -132,7 +131,7 @@ async function explore({ text, isGoal }, request, memory) {
   const [caveats, report] = await phrased(() => /** @type {const} */ ([explorer.caveats(), explorer.report()]));
   const hasDeadEnd = caveats.some(({ kind }) => kind === "dead-end");
   const deadEnd = hasDeadEnd ? await callCoreAsync(() => explorer.deadEndLink()) : undefined;
-  scope.postMessage({ kind: "done", counterexample, grade, why, conclusion, caveats, report, deadEnd });
+  return { story, grade, why, conclusion, caveats, report, deadEnd };
 }
 
 /**
@@ -161,14 +160,4 @@ function sentencesAt(text, steps) {
   } finally {
     run.free();
   }
-}
-
-const { port1, port2 } = new MessageChannel();
-
-/** Lets orders in; a timer would wait four milliseconds each time. */
-function yieldToBrowser() {
-  return new Promise((resolve) => {
-    port1.onmessage = resolve;
-    port2.postMessage(null);
-  });
 }

@@ -1,11 +1,14 @@
 // One search as the page sees it: the budget levels that the core has planned, each searched by a worker of its own,
 // several at once if there are processor cores. If a worker dies, its last report is kept.
 
+import { WorkerClient } from "../../lib/rpc.js";
 import { searchWorker } from "../../lib/workers.js";
+import { isCoreError, phraseOf } from "../errors.js";
 import { withModule } from "../user-modules.js";
 
-/** @typedef {import("../../../crates/web/types/types.js").SearchPlan} Plan */
-/** @typedef {import("../../../crates/web/types/types.js").SearchForm} Form */
+/** @import { Handlers, Progress } from "./search-worker.js" */
+/** @typedef {import("../../../src/page/types.js").SearchPlan} Plan */
+/** @typedef {import("../../../src/page/types.js").SearchForm} Form */
 /**
  * @typedef {{descriptor: import("../types.js").Descriptor, title: import("../types.js").Words, index: number}} From where a search begins: the
  *   protocol, the scenario and the moment
@@ -15,8 +18,8 @@ import { withModule } from "../user-modules.js";
  *   reasons?: import("../../../crates/web/types/types.js").StepReason[]}} Counterexample
  * @typedef {{language: string, title: string, note: string}} Caption the words under which a run is sent to others
  * @typedef {"waiting"|"running"|"exhausted"|"covered"|"limited"|"found"|"stopped"|"died"} LevelState
- * @typedef {Plan["levels"][number] & {state: LevelState, view: View | null, searchedMs: number, lane: number, memoryBytes: number, worker: Worker | null,
- *   why: string, deadEnd?: string, caveats: import("../../../crates/web/types/types.js").Caveat[],
+ * @typedef {Plan["levels"][number] & {state: LevelState, view: View | null, searchedMs: number, lane: number, memoryBytes: number,
+ *   worker: WorkerClient<Handlers> | null, why: string, deadEnd?: string, caveats: import("../../../src/page/types.js").Caveat[],
  *   conclusion?: import("../../../pkg/consensus_playground.js").Conclusion,
  *   report?: import("../../../crates/web/types/types.js").SearchReport | null}} Level lane: several budgets are searched beside each other, a worker each
  * @typedef {{text: string, form: Form, plan: Plan, from: From}} Request
@@ -168,7 +171,7 @@ export class Search {
   /** @param {SearchState} state @param {"pause" | "go"} kind */
   #order(state, kind) {
     this.#turn(state);
-    for (const { worker } of this.levels) worker?.postMessage({ kind });
+    for (const { worker } of this.levels) worker?.tell(kind);
     this.onChange();
   }
 
@@ -188,44 +191,40 @@ export class Search {
 
   /** @param {Level} level */
   #begin(level) {
-    const worker = searchWorker();
+    /** @type {WorkerClient<Handlers>} */
+    const worker = new WorkerClient(searchWorker(), "");
     const taken = this.levels.flatMap((other) => (other.worker ? [other.lane] : []));
     const lane = taken.findIndex((_, place) => !taken.includes(place));
     Object.assign(level, { worker, state: "running", lane: lane < 0 ? taken.length : lane });
-    worker.onmessage = ({ data }) => this.#hear(level, data);
-    worker.onerror = (event) => {
-      event.preventDefault();
-      this.#die(level, event.message || "");
-    };
-    worker.postMessage(withModule({ kind: "explore", text: this.text, request: level.request }));
+    const job = withModule({ text: this.text, request: level.request });
+    worker
+      .ask("explore", job, (progress) => this.#advance(level, progress))
+      .then(
+        (result) => this.#finish(level, result),
+        (error) => (isCoreError(error) ? this.#refuse(error) : this.#die(level, error.message ?? String(error))),
+      );
   }
 
-  /** @param {Level} level @param {any} data what its worker says */
-  #hear(level, data) {
-    if (level.worker === null) return;
-    if (data.kind === "progress") {
-      Object.assign(level, { view: data.view, searchedMs: data.searchedMs, memoryBytes: data.memoryBytes });
-      const held = this.levels.reduce((sum, { worker, memoryBytes }) => sum + (worker ? memoryBytes : 0), 0);
-      this.memoryMostBytes = Math.max(this.memoryMostBytes, held);
-      if (data.view.progress === "found")
-        level.worker.postMessage({ kind: "caption", caption: this.caption(data.view) });
-      this.onChange();
-    } else if (data.kind === "failed" && !data.down) {
-      this.problem = data.why;
-      for (const other of this.levels) this.#close(other, "stopped");
-      this.#end("refused");
-    } else if (data.kind === "failed") {
-      this.#die(level, data.why);
-    } else {
-      const { conclusion, caveats, report, deadEnd } = data;
-      Object.assign(level, { conclusion, caveats, report, deadEnd });
-      this.isRandomised ||= Boolean(data.report?.isSampled);
-      this.#finish(level, data.counterexample);
-    }
+  /** @param {Level} level @param {Progress} progress */
+  #advance(level, progress) {
+    Object.assign(level, progress);
+    const held = this.levels.reduce((sum, { worker, memoryBytes }) => sum + (worker ? memoryBytes : 0), 0);
+    this.memoryMostBytes = Math.max(this.memoryMostBytes, held);
+    if (progress.view.progress === "found") level.worker?.tell("caption", { caption: this.caption(progress.view) });
+    this.onChange();
   }
 
-  /** @param {Level} level @param {Counterexample | null} counterexample */
-  #finish(level, counterexample) {
+  /** An error in the core's words is about the request, so it holds for every budget. @param {unknown} error */
+  #refuse(error) {
+    this.problem = phraseOf(error);
+    for (const level of this.levels) this.#close(level, "stopped");
+    this.#end("refused");
+  }
+
+  /** @param {Level} level @param {Awaited<ReturnType<Handlers["explore"]>>} result */
+  #finish(level, { story, conclusion, caveats, report, deadEnd }) {
+    Object.assign(level, { conclusion, caveats, report, deadEnd });
+    this.isRandomised ||= Boolean(report?.isSampled);
     const word = level.view?.progress;
     if (counterexample && level.view) {
       this.#close(level, "found");
@@ -257,7 +256,7 @@ export class Search {
 
   /** @param {Level} level @param {LevelState} state */
   #close(level, state) {
-    level.worker?.terminate();
+    level.worker?.end();
     Object.assign(level, { worker: null, state });
   }
 

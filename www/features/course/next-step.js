@@ -31,7 +31,7 @@ export function createNextStep(app, guide, show) {
   /** @param {import("./chapters.js").Challenge} challenge @param {AbortSignal} signal */
   async function search(challenge, signal) {
     const text = await callCoreAsync(() => app.run.playground.searchText());
-    const found = await runJob({ kind: "hint", text, challenge }, signal);
+    const found = await runJob("hint", { text, challenge }, signal);
     if (!found) return;
     result = found;
     show();

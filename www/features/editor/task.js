@@ -39,7 +39,7 @@ const readTask = (/** @type {string} */ source) => callCoreAsync(() => assignmen
  */
 async function* grades(source, { scenario, requirements }, signal) {
   for (const [index, { isGoal }] of requirements.entries()) {
-    const result = await runJob({ kind: "grade", text: scenario, source, index, isGoal }, signal);
+    const result = await runJob("grade", { text: scenario, source, index, isGoal }, signal);
     if (!result) return;
     // A worker that fails returns no grade.
     yield { ...result, grade: result.grade ?? "undecided" };

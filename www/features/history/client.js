@@ -1,10 +1,17 @@
 // Asks the worker to check, or, where there can be none, the page itself in slices that nobody feels.
 
+import { isCoreError, phraseOf } from "../../core/errors.js";
+import { WorkerClient } from "../../lib/rpc.js";
 import { historyWorkerModule, historyWorker } from "../../lib/workers.js";
 
-/** @typedef {import("./checker.js").Answer} Answer */
-/** @typedef {import("./checker.js").Models} Models */
-/** @typedef {(answer: Answer) => void} Listener */
+/** @import { Handlers, Models, Picture, Progress, Question } from "./checker.js" */
+/**
+ * @typedef {Progress | {kind: "done" | "stopped"} | {kind: "picture", model: string, picture: Picture}
+ *   | {kind: "wrong", message: Phrase, line: number | null} | {kind: "failed", message: Phrase}} Answer
+ * @typedef {import("../../i18n/phrase.js").Phrase} Phrase
+ * @typedef {(answer: Answer) => void} Listener
+ * @typedef {WorkerClient<Handlers>} Client
+ */
 
 /** Well below what is needed for one picture of sixty in a second. */
 const SLICE_HERE_MS = 5;
@@ -14,125 +21,87 @@ export class Checker {
   models = null;
   /** True if checks are made on the page itself. */
   isHere = false;
-  /** @type {Worker | null} */
-  #worker = null;
-  /** @type {Promise<{postMessage(question: unknown): void}> | null} */
-  #port = null;
-  #id = 0;
-  /** @type {Listener} */
-  #listener = () => {};
+  /** @type {Promise<Client> | null} */
+  #client = null;
+  /** Only the last check is heard. @type {{listener: Listener} | null} */
+  #check = null;
 
-  /**
-   * Checks a history; whatever was checked before is over.
-   * @param {{text: string, object: string | null, steps: number, memoryBytes: number, byLevels?: boolean,
-   *   isFile?: boolean}} question
-   * @param {Listener} listener
-   */
+  /** Checks a history; whatever was checked before is over. @param {Question} question @param {Listener} listener */
   judge(question, listener) {
-    const id = ++this.#id;
-    this.#listener = (answer) => {
-      if ("id" in answer && answer.id === id) listener(answer);
-    };
-    this.#send({ kind: "judge", id, ...question });
-  }
-
-  /** Ends what goes on. */
-  stop() {
-    this.#send({ kind: "stop", id: this.#id });
-  }
-
-  /** Ends what goes on for good, and gives back its memory. */
-  close() {
-    const port = this.#port;
-    this.#listener = () => {};
-    port?.then(
-      () => (this.#worker ? this.#worker.terminate() : this.stop()),
-      () => {},
-    );
+    this.#check = { listener };
+    void this.#ask(async (client, hear) => hear({ kind: await client.ask("judge", question, hear) }));
   }
 
   /** Asks for the drawing of the present history. @param {string} model */
   picture(model) {
-    this.#send({ kind: "picture", id: this.#id, model });
+    void this.#ask(async (client, hear) => {
+      const picture = await client.ask("picture", { model });
+      if (picture) hear({ kind: "picture", model, picture });
+    });
   }
 
-  /** @param {Record<string, unknown>} question */
-  #send(question) {
-    this.#port ??= this.#open();
-    this.#port.then(
-      (port) => port.postMessage(question),
-      (error) => {
-        this.#down(String(error?.message ?? error));
-      },
-    );
+  /** Ends what goes on. */
+  stop() {
+    this.#whenOpen((client) => client.tell("stop"));
   }
 
-  /** @param {string} message */
-  #down(message) {
-    this.#worker?.terminate();
-    this.#worker = this.#port = null;
-    this.#listener({ kind: "failed", id: this.#id, message });
+  /** Ends what goes on for good, and gives back its memory. */
+  close() {
+    this.#check = null;
+    this.#disconnect();
+  }
+
+  #disconnect() {
+    // A check on the page itself would outlast its port.
+    this.stop();
+    this.#whenOpen((client) => client.end());
+    this.#client = null;
+  }
+
+  /** A failure to open is reported by the request that waits for it. @param {(client: Client) => void} use */
+  #whenOpen(use) {
+    this.#client?.then(use, () => {});
+  }
+
+  /** @param {(client: Client, hear: Listener) => Promise<void>} request belongs to the last check */
+  async #ask(request) {
+    const check = this.#check;
+    /** @type {Listener} */
+    const hear = (answer) => check === this.#check && check?.listener(answer);
+    try {
+      await request(await (this.#client ??= this.#open()), hear);
+    } catch (error) {
+      if (check !== this.#check) return;
+      if (isCoreError(error)) return hear({ kind: "wrong", message: phraseOf(error), line: error.line ?? null });
+      // After a panic nothing there can be trusted, so the next question gets a new worker.
+      this.#disconnect();
+      hear({ kind: "failed", message: phraseOf(error) });
+    }
   }
 
   async #open() {
     try {
-      return await this.#openWorker();
+      return await this.#load(historyWorker());
     } catch {
-      // From a file, in a sandbox or in an old browser.
+      // A page from a file, a sandbox or an old browser may start no worker.
     }
-    const { serve } = await historyWorkerModule();
+    const { serveChecks } = await historyWorkerModule();
     const { port1, port2 } = new MessageChannel();
-    serve(port1, SLICE_HERE_MS);
+    serveChecks(SLICE_HERE_MS, port1);
     this.isHere = true;
-    await new Promise((resolve, reject) => {
-      port2.onmessage = ({ data }) => this.#hear(data, resolve, reject);
-    });
-    return port2;
+    return this.#load(port2);
   }
 
-  /** @returns {Promise<Worker>} */
-  #openWorker() {
-    return new Promise((resolve, reject) => {
-      const worker = historyWorker();
-      let isReady = false;
-      worker.onerror = (event) => {
-        event.preventDefault();
-        if (isReady) return this.#down(event.message);
-        worker.terminate();
-        reject(new Error(event.message));
-      };
-      worker.onmessage = ({ data }) =>
-        this.#hear(
-          data,
-          () => {
-            isReady = true;
-            this.#worker = worker;
-            resolve(worker);
-          },
-          (error) => {
-            worker.terminate();
-            reject(error);
-          },
-        );
-    });
-  }
-
-  /**
-   * @param {Answer} answer
-   * @param {(value?: unknown) => void} ready
-   * @param {(error: Error) => void} failed
-   */
-  #hear(answer, ready, failed) {
-    if (answer.kind === "ready") {
-      this.models = answer.models;
-      ready();
-    } else if (answer.kind === "failed" && answer.id === 0) {
-      failed(new Error(answer.message));
-    } else if (answer.kind === "failed") {
-      // After a panic nothing there can be trusted; the next question begins anew.
-      if (answer.id === this.#id) this.#down(answer.message);
-    } else {
-      this.#listener(answer);
+  /** @param {Worker | MessagePort} port */
+  async #load(port) {
+    /** @type {Client} */
+    const client = new WorkerClient(port);
+    try {
+      this.models = await client.ask("load");
+      return client;
+    } catch (error) {
+      client.end();
+      throw error;
     }
   }
 }

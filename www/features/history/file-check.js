@@ -84,7 +84,7 @@ export class FileCheck {
     });
   }
 
-  /** @param {import("./checker.js").Answer} answer */
+  /** @param {import("./client.js").Answer} answer */
   #hear(answer) {
     if ("conclusion" in answer) this.conclusion = answer.conclusion;
     switch (answer.kind) {

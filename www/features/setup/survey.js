@@ -46,6 +46,7 @@ export function createSurvey(app, show) {
   let measurements = [];
   /** @type {AbortController | null} */
   let running = null;
+  /** @type {import("../../i18n/phrase.js").Phrase} */
   let problem = "";
 
   async function measure() {
@@ -53,7 +54,7 @@ export function createSurvey(app, show) {
     const [facts, source] = [factsOf(app, text), app.run.playground.program()];
     [running, problem] = [new AbortController(), ""];
     show();
-    const result = await runJob({ kind: "survey", text, seeds: SEEDS }, running.signal);
+    const result = await runJob("survey", { text, seeds: SEEDS }, running.signal);
     [running, problem] = [null, result?.problem ?? ""];
     if (result?.survey) {
       const made = { facts, source, survey: result.survey };

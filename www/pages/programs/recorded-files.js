@@ -118,6 +118,6 @@ export async function saveMermaid(run) {
   try {
     saveText("run.mmd", await traces({ name: "mermaid", text: run.recording.text, option: fromMs }));
   } catch (error) {
-    run.toast(run.t("programs.noDiagram", { why: String(error) }), "bad");
+    run.toast(run.t("programs.noDiagram", { why: Object(error).message ?? error }), "bad");
   }
 }

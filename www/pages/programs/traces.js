@@ -2,12 +2,10 @@
 
 import { build, failDownload, hasChanged, siteVersion } from "../../lib/build.js";
 import { ROOT } from "../../lib/root.js";
+import { WorkerClient } from "../../lib/rpc.js";
 import { tracesWorker } from "../../lib/workers.js";
 
-/**
- * @typedef {{name: "convert", text: string, option?: string} | {name: "mermaid", text: string, option: number}} Call
- * @typedef {{text: string} | {refusal: string} | {failure: string}} Answer
- */
+/** @typedef {{name: "convert", text: string, option?: string} | {name: "mermaid", text: string, option: number}} Call */
 
 const GLUE = "pkg/programs/traces.js";
 
@@ -18,15 +16,9 @@ const GLUE = "pkg/programs/traces.js";
  */
 export async function traces(call) {
   if (!siteVersion() && (await hasChanged())) await failDownload(GLUE);
-  const worker = tracesWorker();
-  const answer = new Promise((resolve, reject) => {
-    worker.onerror = (event) => reject(new Error(event.message || "Failed to fetch the worker"));
-    worker.onmessage = (/** @type {MessageEvent<Answer>} */ { data }) => {
-      if ("text" in data) resolve(data.text);
-      else reject("refusal" in data ? data.refusal : new Error(data.failure));
-    };
-  });
-  worker.postMessage({ ...call, module: new URL(GLUE + (build.query ?? ""), ROOT).href });
+  /** @type {WorkerClient<import("./traces-worker.js").Handlers>} */
+  const worker = new WorkerClient(tracesWorker(), "Failed to fetch the worker");
+  const module = new URL(GLUE + (build.query ?? ""), ROOT).href;
   // WebAssembly's memory never shrinks, so each call has a worker of its own.
-  return answer.finally(() => worker.terminate());
+  return worker.ask("call", { ...call, module }).finally(() => worker.end());
 }
