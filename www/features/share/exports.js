@@ -34,6 +34,9 @@ export const pngOf = (scene, theme, pixelsWide = 2 * scene.width) =>
 /** @param {App} app @param {unknown} error */
 export const reportNotMade = (app, error) => app.toast(app.t("share.notMade", { why: whyOf(app, error) }), "bad");
 
+/** The name of the run's files, without an ending. @param {App} app */
+export const baseName = ({ run }) => fileName(run.about.title.en ?? "", run.sheet.id.replaceAll("_", "-"));
+
 /** @param {App} app @param {string} file @param {Blob} content */
 export function saveExport(app, file, content, remark = "") {
   // In a sandbox the browser would drop the download silently.
@@ -68,8 +71,6 @@ export function makers(app) {
     style,
     picture,
     prepare,
-    /** The name of the files, without an ending. */
-    name: () => fileName(app.run.about.title.en ?? "", app.run.descriptor.id.replaceAll("_", "-")),
     /** @returns {Theme} that of the page */
     theme: () =>
       getComputedStyle(document.documentElement).colorScheme === "dark" ||

@@ -3,7 +3,7 @@
 import { callCoreAsync } from "../../core/engine.js";
 import { DONE } from "../../run/slices.js";
 import { downloadZip } from "../../vendor/client-zip.js";
-import { makers, pngOf, reportNotMade, saveExport } from "./exports.js";
+import { baseName, makers, pngOf, reportNotMade, saveExport } from "./exports.js";
 import { slideScenes } from "./slides.js";
 
 /** @import { App } from "../../run/app.js" */
@@ -24,7 +24,7 @@ export async function exportSlides(app, theme) {
     const notes = await callCoreAsync(() => app.run.playground.listedNotes());
     const orphans = notes.flatMap((note, index) => (note.isOrphan ? [index + 1] : []));
     const files = await slideFiles(app, make, theme ?? make.theme());
-    saveExport(app, `${make.name()}-slides.zip`, await downloadZip(files).blob());
+    saveExport(app, `${baseName(app)}-slides.zip`, await downloadZip(files).blob());
     if (orphans.length > 0) app.toast(app.t("share.checkSlides", { numbers: orphans.join(", ") }), "bad");
   } catch (error) {
     reportNotMade(app, error);
@@ -47,7 +47,7 @@ async function slideFiles(app, make, theme) {
     if (done) return files;
     app.emit("progress", { permille: (DONE * files.length) / slide.count, stop });
     const number = String(slide.number).padStart(Math.max(2, String(slide.count).length), "0");
-    files.push({ name: `${make.name()}-${number}.png`, input: await pngOf(slide.scene, theme, PIXELS_WIDE) });
+    files.push({ name: `${baseName(app)}-${number}.png`, input: await pngOf(slide.scene, theme, PIXELS_WIDE) });
   }
 }
 
