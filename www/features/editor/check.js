@@ -13,149 +13,168 @@ import { budgetParts, caveatList, outcomeOf, reportView, stateWords } from "../.
 import { narrate } from "../../ui/search-steps.js";
 import { marksOf } from "./coverage.js";
 
-/**
- * @param {import("../../run/app.js").App} app
- * @param {import("./code.js").SourceEditor} code
- * @param {() => void} onChange called when `status` has changed
- */
-export function createCheck(app, code, onChange) {
-  const root = h("section", { id: "report", class: "panel", tabindex: "-1", hidden: true });
-  document.getElementById("side")?.after(root);
-  /** @type {Search | null} */
-  let search = null;
-  /** @type {Basis | null} */
-  let basis = null;
-  /** The rules that are off in the search. @type {string[]} */
-  let off = [];
-  let isShown = false;
-  const rulesOff = () => app.run.frame.rules.filter(({ on }) => !on).map(({ id }) => id);
-  const verdict = (/** @type {Search} */ own) => app.t(own.found ? "check.found" : `explore.state.${outcomeOf(own)}`);
-  const fail = (/** @type {unknown} */ error) => app.reportError(error);
+/** @import { App } from "../../run/app.js" */
 
-  /** @param {string[]} without the rules to switch off */
-  async function start(without) {
+export class SourceCheck {
+  /** The last search, with the rules that are off in it. @type {{search: Search, basis: Basis, off: string[]} | null} */
+  #last = null;
+  #isShown = false;
+  #root = h("section", { id: "report", class: "panel", tabindex: "-1", hidden: true });
+
+  /** @param {App} app @param {import("./code.js").SourceEditor} code @param {() => void} onChange called when `status` has changed */
+  constructor(app, code, onChange) {
+    this.app = app;
+    this.code = code;
+    this.onChange = onChange;
+    document.getElementById("side")?.after(this.#root);
+    this.#root.addEventListener("keydown", (event) => {
+      if (event.key !== "Escape") return;
+      event.preventDefault();
+      this.#setShown(false);
+    });
+    // `undo` follows each of the user's actions, which may have switched a rule.
+    app.on(["open", "undo", "restored"], () => this.#last && !this.#last.basis.matches && this.clear());
+    app.on(["panel", "language"], () => this.#last && this.#refresh());
+    // Whoever moves the run wants to see it.
+    app.on("refresh", () => this.#isShown && this.#setShown(false));
+  }
+
+  /** @param {string[]} off the rules to switch off */
+  start(off = rulesOff(this.app)) {
+    return this.#search(off).catch((error) => this.app.reportError(error));
+  }
+
+  /** @param {string[]} off */
+  async #search(off) {
+    const { app } = this;
     await fetchPart("explore");
     const cell = await callCoreAsync(() => cellRequest(app));
-    clear();
+    this.clear();
     if (app.savedRuns.hasDraft) return;
-    const { playground, descriptor, about } = app.run;
-    const text = playground.checkStart(without.join(" "));
-    const from = { descriptor, title: about.title, index: 0 };
+    const { playground, sheet, about } = app.run;
+    const text = playground.checkStart(off.join(" "));
+    const from = { sheet, title: about.title, index: 0 };
     const request = { text, form: playground.searchForm(cell), plan: playground.checkPlan(cell), from };
-    const caption = (/** @type {import("../../core/search/search.js").View} */ { why }) => ({
+    const search = new Search(request, ({ why }) => ({
       language: app.language,
       title: app.t("check.counterexample"),
       note: app.translated(why ?? ""),
-    });
-    const own = new Search(request, caption);
-    adopt(own, without);
-    own.onChange = () => {
-      if (search !== own) return;
-      if (own.counterexample && app.run.playground === playground) play().catch(fail);
-      refresh();
+    }));
+    this.adopt(search, off);
+    search.onChange = () => {
+      if (this.#last?.search !== search) return;
+      if (search.story && app.run.playground === playground) void this.#play();
+      this.#refresh();
     };
-    setShown(true);
+    this.#setShown(true);
   }
 
-  /** @param {Search} other a search of the source that runs @param {string[]} without */
-  function adopt(other, without = rulesOff()) {
-    if (other !== search) search?.stop();
-    [search, basis, off] = [other, new Basis(app), without];
-    refresh();
+  /** @param {Search} search of the source that runs @param {string[]} off */
+  adopt(search, off = rulesOff(this.app)) {
+    if (search !== this.#last?.search) this.#last?.search.stop();
+    this.#last = { search, basis: new Basis(this.app), off };
+    this.#refresh();
   }
 
-  async function play() {
-    const counterexample = search?.counterexample;
-    if (!counterexample || !(await basis?.openFound(counterexample.text))) return;
-    narrate(app, counterexample);
-    setShown(false);
-    if (isNarrow()) app.panels.show("");
+  clear() {
+    const former = this.#last;
+    if (!former) return;
+    this.#last = null;
+    former.search.stop();
+    this.#setShown(false);
   }
 
-  function clear() {
-    if (!search) return;
-    const former = search;
-    search = null;
-    former.stop();
-    setShown(false);
+  /** The result in a line; null without one. */
+  status() {
+    if (!this.#last) return null;
+    const toggle = link(this.app.t(this.#isShown ? "check.close" : "check.report"), () =>
+      this.#setShown(!this.#isShown),
+    );
+    return html`<b>${verdictWords(this.app, this.#last.search)}</b> ${toggle}`;
   }
 
-  /** @param {boolean} shown */
-  function setShown(shown) {
-    const hadFocus = root.contains(document.activeElement);
-    if (shown) app.playback.pause();
-    isShown = shown;
-    refresh();
-    if (shown) root.focus();
+  async #play() {
+    const { app } = this;
+    const story = this.#last?.search.story;
+    try {
+      if (!story || !(await this.#last?.basis.openFound(story.text))) return;
+      narrate(app, story);
+      this.#setShown(false);
+      if (isNarrow()) app.panels.show("");
+    } catch (error) {
+      app.reportError(error);
+    }
+  }
+
+  /** @param {boolean} isShown */
+  #setShown(isShown) {
+    const hadFocus = this.#root.contains(document.activeElement);
+    if (isShown) this.app.playback.pause();
+    this.#isShown = isShown;
+    this.#refresh();
+    if (isShown) this.#root.focus();
     else if (hadFocus) /** @type {HTMLElement | null} */ (document.querySelector(".protocol-foot .strong"))?.focus();
   }
 
   /** @param {number} line */
-  function goTo(line) {
-    if (isNarrow()) setShown(false);
-    code.goTo({ line, column: 1 });
+  #goTo(line) {
+    if (isNarrow()) this.#setShown(false);
+    this.code.goTo({ line, column: 1 });
   }
 
-  /** @param {Search} own */
-  function view(own) {
-    const { distinct, depth } = own.totals();
-    const counts = app.t("explore.said", { states: distinct.toLocaleString(app.language), depth });
+  #refresh() {
+    const { app } = this;
+    const { search, off = [] } = this.#last ?? {};
+    this.#root.hidden = !search || !this.#isShown || app.panels.current !== "protocol";
+    this.#root.ariaLabel = app.t("check.report");
+    render(search ? this.#view(search, off) : null, this.#root);
+    const report = !search?.found && search?.reported?.report;
+    this.code.setCoverage(report ? marksOf(app, report) : []);
+    this.onChange();
+  }
+
+  /** @param {Search} search @param {string[]} off */
+  #view(search, off) {
+    const { app } = this;
+    const [state, budget] = [verdictWords(app, search), budgetParts(app, search).join(app.t("page.and"))];
     const again = (/** @type {{id: string, text: string}} */ { id, text }) => {
       const isOff = off.includes(id);
-      const words = app.t(isOff ? "check.with" : "check.without", { rule: plain(id, app.run.descriptor) });
-      const without = isOff ? off.filter((other) => other !== id) : [...off, id];
-      return button(words, () => start(without).catch(fail), { title: text });
+      const words = app.t(isOff ? "check.with" : "check.without", { rule: plain(id, app.run.sheet) });
+      return button(words, () => this.start(isOff ? off.filter((other) => other !== id) : [...off, id]), {
+        title: text,
+      });
     };
-    const why = own.problem || own.found?.view?.why || own.levels[0].why;
-    const outcome = outcomeOf(own);
-    const [state, budget] = [verdict(own), budgetParts(app, own).join(app.t("page.and"))];
     // The reasons for no verdict, and the bounds of a pass, must be read before anything that holds.
-    const parts = [caveatList(app, own), reportView(app, own, goTo)];
+    const parts = [caveatList(app, search), reportView(app, search, (line) => this.#goTo(line))];
     return html`
       <header>
-        <h2>${outcome === "exhausted" ? app.t("report.within", { state, budget }) : state}</h2>
-        ${button(icon("cross"), () => setShown(false), { look: "plain square", label: app.t("check.close") })}
+        <h2>${outcomeOf(search) === "exhausted" ? app.t("report.within", { state, budget }) : state}</h2>
+        ${button(icon("cross"), () => this.#setShown(false), { look: "plain square", label: app.t("check.close") })}
       </header>
-      ${quiet([counts, " ", off.length > 0 && app.t("explore.rulesOff", { names: app.run.named(off) })])}
-      ${outcome === "exhausted" && html`<p>${app.translated(own.reported?.conclusion?.summary ?? "")}</p>`}
-      ${why && html`<p class="warn">${app.withNames(app.translated(why))}</p>`}
-      ${own.isOpen && html`<progress aria-label=${stateWords(app, own)}></progress>`}
+      ${summary(app, search, off)}
       ${parts}
       ${buttons(
-        own.counterexample && button(app.t("explore.play"), () => play().catch(fail), { look: "strong" }),
-        own.isOpen ? button(app.t("explore.stop"), () => own.stop()) : app.run.descriptor.rules.map(again),
+        search.story && button(app.t("explore.play"), () => this.#play(), { look: "strong" }),
+        search.isOpen ? button(app.t("explore.stop"), () => search.stop()) : app.run.sheet.rules.map(again),
         button(app.t("check.options"), () => app.panels.show("explore")),
       )}`;
   }
+}
 
-  function refresh() {
-    root.hidden = !search || !isShown || app.panels.current !== "protocol";
-    root.ariaLabel = app.t("check.report");
-    render(search && view(search), root);
-    const report = !search?.found && search?.reported?.report;
-    code.setCoverage(report ? marksOf(app, report) : []);
-    onChange();
-  }
+/** @param {App} app */
+const rulesOff = (app) => app.run.frame.rules.filter(({ on }) => !on).map(({ id }) => id);
 
-  root.addEventListener("keydown", (event) => {
-    if (event.key !== "Escape") return;
-    event.preventDefault();
-    setShown(false);
-  });
-  // `undo` follows each of the user's actions, which may have switched a rule.
-  app.on(["open", "undo", "restored"], () => search && !basis?.matches && clear());
-  app.on(["panel", "language"], () => search && refresh());
-  // Whoever moves the run wants to see it.
-  app.on("refresh", () => isShown && setShown(false));
-  return {
-    start: () => start(rulesOff()).catch(fail),
-    adopt,
-    clear,
-    /** The result in a line; null without one. */
-    status() {
-      if (!search) return null;
-      const toggle = link(app.t(isShown ? "check.close" : "check.report"), () => setShown(!isShown));
-      return html`<b>${verdict(search)}</b> ${toggle}`;
-    },
-  };
+/** @param {App} app @param {Search} search */
+const verdictWords = (app, search) => app.t(search.found ? "check.found" : `explore.state.${outcomeOf(search)}`);
+
+/** @param {App} app @param {Search} search @param {string[]} off */
+function summary(app, search, off) {
+  const { distinct, depth } = search.totals();
+  const counts = app.t("explore.said", { states: distinct.toLocaleString(app.language), depth });
+  const why = search.problem || search.found?.view?.why || search.levels[0].why;
+  return html`
+    ${quiet([counts, " ", off.length > 0 && app.t("explore.rulesOff", { names: app.run.named(off) })])}
+    ${outcomeOf(search) === "exhausted" && html`<p>${app.translated(search.reported?.conclusion?.summary ?? "")}</p>`}
+    ${why && html`<p class="warn">${app.withNames(app.translated(why))}</p>`}
+    ${search.isOpen && html`<progress aria-label=${stateWords(app, search)}></progress>`}`;
 }
