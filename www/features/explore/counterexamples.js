@@ -14,64 +14,83 @@ import { counterexampleName, propertyWords, subjectOf } from "./parts.js";
 /** @typedef {import("../../../crates/web/types/types.js").KnownCounterexample} Counterexample */
 
 /**
- * @param {App} app
- * @param {object} explorer
- * @param {(form: Counterexample["form"], origin: HTMLElement) => void} explorer.searchFor fills in the form and searches from the present step
- * @param {(rule: string, origin: HTMLElement) => void} explorer.searchWithout searches from the start, if no counterexample is known
- * @param {() => void} explorer.clear removes the last search
+ * @typedef {object} Explorer
+ * @property {(form: Counterexample["form"], origin: HTMLElement) => void} searchFor fills in the form and searches from the present step
+ * @property {(rule: string, origin: HTMLElement) => void} searchWithout searches from the start, if no counterexample is known
+ * @property {() => void} clear removes the last search
  */
-export function createCounterexamples(app, { searchFor, searchWithout, clear }) {
-  const root = h("section", { class: "explore-counterexamples" });
+
+export class Counterexamples {
+  root = h("section", { class: "explore-counterexamples" });
   /** @type {Counterexample[]} */
-  let known = [];
-  let subject = "";
-  let rule = "";
-  let isChosen = false;
+  #known = [];
+  #subject = "";
+  #rule = "";
+  /** True if the user has chosen the rule. */
+  #isChosen = false;
 
-  const withAllRules = () => known.map(({ entry }) => entry.rule).filter((id) => !ruleOf(app, id));
-
-  /** @param {string} id */
-  function choose(id) {
-    [rule, isChosen] = [id, true];
-    show();
+  /** @param {App} app @param {Explorer} explorer */
+  constructor(app, explorer) {
+    this.app = app;
+    this.explorer = explorer;
   }
 
-  function show() {
-    const { descriptor, frame } = app.run;
-    const group = (/** @type {boolean} */ isOn) => {
-      const choices = frame.rules
-        .filter(({ on }) => on === isOn)
-        .map(({ id }) => ({ value: id, words: plain(id, descriptor) }));
-      const label = app.t(isOn ? "explore.known.areOn" : "explore.known.areOff");
-      return choices.length > 0 && html`<optgroup label=${label}>${options(choices, rule)}</optgroup>`;
-    };
-    const { text = app.t("explore.known.allOnText"), without } = ruleOf(app, rule) ?? {};
-    const others = withAllRules().map((id) => ({
-      value: id,
-      words: app.t("explore.known.noRule", { name: counterexampleName(app, id) }),
-    }));
-    const view = html`
-      <div>${heading(app.t("explore.known"))}</div>
-      <div class="explore-row">
-        <label for="explore-rule">${app.t("explore.known.rule")}</label>
-        <select id="explore-rule" @change=${withValue(choose)}>${options(others, rule)}${group(false)}${group(true)}</select>
-      </div>
-      <div>
-        <p>${text}</p>
-        ${without && quiet(html`<b>${app.t("rules.without")}</b>${without}`)}
-        ${buttons(button(app.t("explore.known.go"), () => search(root), { look: "strong", name: "search" }))}
-        ${guard([known, rule, app.language], () => known.filter((one) => one.entry.rule === rule).map((one) => details(app.t("explore.known.setup"), describe(app, one))))}
-      </div>`;
-    render(view, root);
+  /** The names of those that need no rule off. */
+  withAllRules() {
+    return this.#known.map(({ entry }) => entry.rule).filter((id) => !ruleOf(this.app, id));
+  }
+
+  /** The name of a counterexample that has the last step's violation with all rules on; empty if none is known. */
+  ofViolation() {
+    const { frame, playground } = this.app.run;
+    const { violated } = frame.last;
+    const entries = playground.knownCounterexamples().map(({ entry }) => entry);
+    return entries.find((one) => !ruleOf(this.app, one.rule) && violated.includes(one.property ?? ""))?.rule ?? "";
+  }
+
+  /** @param {string} id a rule, or one of `withAllRules` @param {HTMLElement} origin */
+  find(id, origin) {
+    this.#choose(id);
+    void this.#search(origin);
+  }
+
+  /** @param {string} wanted the rule to choose; empty for none @param {boolean} startsNow whether to search at once */
+  update(wanted, startsNow) {
+    const { root } = this;
+    const { playground } = this.app.run;
+    // Counterexamples are known for built-in sources only, so an edit makes it another subject.
+    const subject = subjectOf(this.app) + (playground.program() ?? "");
+    if (this.#subject !== subject)
+      [this.#subject, this.#known, this.#isChosen] = [subject, playground.knownCounterexamples(), false];
+    if (wanted) [this.#rule, this.#isChosen] = [wanted, true];
+    else if (!this.#isChosen) this.#rule = this.#defaultRule();
+    root.hidden = this.#rule === "";
+    if (!root.hidden) this.#show();
+    if (!wanted) return;
+    if (startsNow) return void this.#search(root);
+    /** @type {HTMLElement | null} */ (root.querySelector('[data-do="search"]'))?.focus({ preventScroll: true });
+    root.scrollIntoView({ block: "nearest" });
+  }
+
+  #defaultRule() {
+    const { frame, sheet } = this.app.run;
+    return frame.rules.find(({ on }) => !on)?.id ?? this.withAllRules()[0] ?? sheet.rules[0]?.id ?? "";
+  }
+
+  /** @param {string} id */
+  #choose(id) {
+    [this.#rule, this.#isChosen] = [id, true];
+    this.#show();
   }
 
   /** Opens the counterexample's start, and searches from its last step. @param {HTMLElement} origin the result is shown below this element */
-  async function search(origin) {
+  async #search(origin) {
+    const { app, explorer } = this;
     const [hadWork, formerNodes] = [app.run.isModified, app.run.about.nodes];
-    isChosen = true;
-    const counterexample = known.find((one) => one.entry.rule === rule);
-    if (!counterexample) return searchWithout(rule, origin);
-    clear();
+    this.#isChosen = true;
+    const counterexample = this.#known.find((one) => one.entry.rule === this.#rule);
+    if (!counterexample) return explorer.searchWithout(this.#rule, origin);
+    explorer.clear();
     try {
       const text = await callCoreAsync(() => scenarioOf(app, counterexample));
       if (!(await app.run.openText(text, { isModified: false }))) return;
@@ -80,49 +99,63 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
       return app.reportError(error);
     }
     if (hadWork) app.savedRuns.offerLatest();
-    // The search has its own setup, and the user has asked for one change only.
-    const others = app.run.frame.rules
-      .filter(({ id, on }) => !on && id !== rule)
-      .map(({ id }) => plain(id, app.run.descriptor));
-    const { nodes } = app.run.about;
-    const changes = [
-      nodes !== formerNodes && app.t("explore.known.nodes", { nodes }),
-      others.length > 0 && app.t("explore.known.alsoOff", { names: others.join(app.t("page.and")) }),
-    ].filter(Boolean);
-    if (changes.length > 0) app.toast(changes.join(" "));
-    searchFor(counterexample.form, origin);
+    tellOtherChanges(app, this.#rule, formerNodes);
+    explorer.searchFor(counterexample.form, origin);
   }
 
-  return {
-    root,
-    withAllRules,
-    /** @param {string} id a rule, or one of `withAllRules` @param {HTMLElement} origin */
-    find(id, origin) {
-      choose(id);
-      void search(origin);
-    },
-    /** The name of a counterexample that has the last step's violation with all rules on; empty if none is known. */
-    ofViolation() {
-      const { violated } = app.run.frame.last;
-      const entries = app.run.playground.knownCounterexamples().map(({ entry }) => entry);
-      return entries.find((one) => !ruleOf(app, one.rule) && violated.includes(one.property ?? ""))?.rule ?? "";
-    },
-    /** @param {string} wanted the rule to choose; empty for none @param {boolean} startsNow whether to search at once */
-    update(wanted, startsNow) {
-      // Counterexamples are known for built-in sources only, so an edit makes it another subject.
-      const present = subjectOf(app) + (app.run.playground.program() ?? "");
-      if (subject !== present) [subject, known, isChosen] = [present, app.run.playground.knownCounterexamples(), false];
-      if (wanted) [rule, isChosen] = [wanted, true];
-      else if (!isChosen)
-        rule = app.run.frame.rules.find(({ on }) => !on)?.id ?? withAllRules()[0] ?? app.run.descriptor.rules[0]?.id ?? "";
-      root.hidden = rule === "";
-      if (!root.hidden) show();
-      if (!wanted) return;
-      if (startsNow) return void search(root);
-      /** @type {HTMLElement | null} */ (root.querySelector('[data-do="search"]'))?.focus({ preventScroll: true });
-      root.scrollIntoView({ block: "nearest" });
-    },
-  };
+  #show() {
+    const { app } = this;
+    const [known, rule] = [this.#known, this.#rule];
+    const { text = app.t("explore.known.allOnText"), without } = ruleOf(app, rule) ?? {};
+    const setups = () =>
+      known
+        .filter((one) => one.entry.rule === rule)
+        .map((one) => details(app.t("explore.known.setup"), describe(app, one)));
+    const view = html`
+      <div>${heading(app.t("explore.known"))}</div>
+      <div class="explore-row">
+        <label for="explore-rule">${app.t("explore.known.rule")}</label>
+        <select id="explore-rule" @change=${withValue((id) => this.#choose(id))}>${this.#options()}</select>
+      </div>
+      <div>
+        <p>${text}</p>
+        ${without && quiet(html`<b>${app.t("rules.without")}</b>${without}`)}
+        ${buttons(button(app.t("explore.known.go"), () => this.#search(this.root), { look: "strong", name: "search" }))}
+        ${guard([known, rule, app.language], setups)}
+      </div>`;
+    render(view, this.root);
+  }
+
+  #options() {
+    const { app } = this;
+    const { sheet, frame } = app.run;
+    const group = (/** @type {boolean} */ isOn) => {
+      const choices = frame.rules
+        .filter(({ on }) => on === isOn)
+        .map(({ id }) => ({ value: id, words: plain(id, sheet) }));
+      const label = app.t(isOn ? "explore.known.areOn" : "explore.known.areOff");
+      return choices.length > 0 && html`<optgroup label=${label}>${options(choices, this.#rule)}</optgroup>`;
+    };
+    const others = this.withAllRules().map((id) => ({
+      value: id,
+      words: app.t("explore.known.noRule", { name: counterexampleName(app, id) }),
+    }));
+    return [options(others, this.#rule), group(false), group(true)];
+  }
+}
+
+/**
+ * A counterexample has its own setup, and the user has asked for one change only.
+ * @param {App} app @param {string} rule @param {number} formerNodes
+ */
+function tellOtherChanges(app, rule, formerNodes) {
+  const { frame, sheet, about } = app.run;
+  const others = frame.rules.filter(({ id, on }) => !on && id !== rule).map(({ id }) => plain(id, sheet));
+  const changes = [
+    about.nodes !== formerNodes && app.t("explore.known.nodes", { nodes: about.nodes }),
+    others.length > 0 && app.t("explore.known.alsoOff", { names: others.join(app.t("page.and")) }),
+  ].filter(Boolean);
+  if (changes.length > 0) app.toast(changes.join(" "));
 }
 
 /** @param {App} app @param {string} id */
