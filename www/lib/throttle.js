@@ -23,3 +23,14 @@ export function throttle(update, intervalMs) {
     else timer ||= window.setTimeout(run, wait);
   };
 }
+
+/** Returns a function that has `update` called in the next animation frame. @param {() => void} update */
+export function oncePerFrame(update) {
+  let request = 0;
+  return () => {
+    request ||= requestAnimationFrame(() => {
+      request = 0;
+      update();
+    });
+  };
+}

@@ -3,6 +3,7 @@
 import { whyOf } from "../../core/errors.js";
 import { lookUp } from "../../i18n/i18n.js";
 import { reasonWords } from "../../i18n/reasons.js";
+import { oncePerFrame } from "../../lib/throttle.js";
 import { addStyles } from "../../lib/workers.js";
 import { buttons, fileButton, heading, quiet } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
@@ -17,153 +18,155 @@ import { Record } from "./record.js";
 import { Verdicts, capital, nameOf } from "./verdicts.js";
 import "./words.js";
 
-/** @typedef {import("./checker.js").Models} Models */
-/** @typedef {import("./checker.js").Verdict} Verdict */
+/** @import { App } from "../../run/app.js" */
+/** @import { Models, Verdict } from "./checker.js" */
 
-/** @param {HTMLElement} host @param {import("../../run/app.js").App} app */
-export function create(host, app) {
-  addStyles("features/history/history.css");
-  let selected = "linearizable";
+/** @param {HTMLElement} host @param {App} app */
+export const create = (host, app) => new ConsistencyPanel(host, app);
+
+class ConsistencyPanel {
+  #selected = "linearizable";
   /** True if the user has chosen the model. */
-  let isChosen = false;
-  let frameRequest = 0;
+  #isChosen = false;
   /** The verdict that the diagram shows. @type {Verdict | null} */
-  let marked = null;
-  /** They stay known if the checker fails. @type {Models | null} */
-  let models = null;
-  const overlay = new Overlay(app);
-  const record = new Record(app, showSoon);
+  #marked = null;
+  #showSoon = oncePerFrame(() => this.#show());
 
-  function showSoon() {
-    frameRequest ||= requestAnimationFrame(() => {
-      frameRequest = 0;
-      show();
-    });
+  /** @param {HTMLElement} host @param {App} app */
+  constructor(host, app) {
+    this.host = host;
+    this.app = app;
+    addStyles("features/history/history.css");
+    this.overlay = new Overlay(app);
+    this.record = new Record(app, this.#showSoon);
+    app.on("open", () => this.record.reset());
+    app.on("panel", (id) => app.panels.setOverlay(id === "consistency" ? this.overlay : null));
+    app.on("language", this.#showSoon);
+    app.panels.setOverlay(this.overlay);
+    this.#show();
+  }
+
+  update() {
+    void this.record.follow();
+    this.#showSoon();
   }
 
   /** Highlights an operation in the diagram. @param {number} index -1 for none */
-  function highlight(index) {
-    if (overlay.focus === index) return;
-    overlay.focus = index;
-    app.changed();
+  #highlight(index) {
+    if (this.overlay.focus === index) return;
+    this.overlay.focus = index;
+    this.app.changed();
   }
 
-  /** @param {Event} event */
-  function highlightTarget(event) {
-    const operation = /** @type {Element} */ (event.target).closest("[data-place]");
-    highlight(operation instanceof HTMLElement ? Number(operation.dataset.place) : -1);
+  /** @param {string} id */
+  #choose(id) {
+    [this.#selected, this.#isChosen, this.overlay.chosen] = [id, true, 0];
+    this.#show();
   }
 
-  /** @param {File} file */
-  const open = (file) => app.emit("file", file);
-
-  /** @param {Models} all */
-  const verdictsOf = (all) => Verdicts.ofModels(all, record.shown?.facts?.object, (id) => record.verdict(id));
-
-  function show() {
-    models = record.checker.models ?? models;
-    if (models && !isChosen) selected = defaultModel(models);
-    overlay.verdict = record.verdict(selected);
+  #show() {
+    const { overlay, record } = this;
+    if (!this.#isChosen) this.#selected = defaultModel(record) ?? this.#selected;
+    overlay.verdict = record.verdict(this.#selected);
     if (overlay.verdict && overlay.chosen >= overlay.verdict.orders.length) overlay.chosen = 0;
-    const view = html`
-      <div class="panel consistency" @pointerover=${highlightTarget} @focusin=${highlightTarget}
-        @pointerleave=${() => highlight(-1)} @focusout=${() => highlight(-1)}>
+    render(this.#view(), this.host);
+    // Each change renders the panel again, so an unconditional one would never end.
+    if (overlay.verdict === this.#marked) return;
+    this.#marked = overlay.verdict;
+    this.app.changed();
+  }
+
+  #view() {
+    const { app, record } = this;
+    const { models } = record.checker;
+    const enter = (/** @type {Event} */ { target }) => {
+      const operation = /** @type {Element} */ (target).closest("[data-place]");
+      this.#highlight(operation instanceof HTMLElement ? Number(operation.dataset.place) : -1);
+    };
+    const leave = () => this.#highlight(-1);
+    return html`
+      <div class="panel consistency" @pointerover=${enter} @focusin=${enter} @pointerleave=${leave} @focusout=${leave}>
         <div>
           ${limitWarnings(app)}
-          ${summary()}${progress(app, record, (id) => capital(nameOf(app, id)))}
-          ${head()}${models && allModels(models)}
+          ${summary(app, record)}${progress(app, record, (id) => capital(nameOf(app, id)))}
+          ${head(app, record)}${models && this.#allModels(models)}
         </div>
         <div>
           ${limitFields(app, record)}
           ${heading(app.t("consistency.recorded"))}
           ${quiet(app.t("consistency.dropHint"))}
-          ${buttons(fileButton(app.t("consistency.choose"), open))}
+          ${buttons(fileButton(app.t("consistency.choose"), (file) => app.emit("file", file)))}
         </div>
       </div>`;
-    render(view, host);
-    // Each change renders the panel again, so an unconditional one would never end.
-    if (overlay.verdict === marked) return;
-    marked = overlay.verdict;
-    app.changed();
-  }
-
-  /** A violated model if there is one, because it has evidence to show; else the strongest. @param {Models} all */
-  function defaultModel(all) {
-    if (record.state === "running" && !record.shown?.isWhole) return selected;
-    const { strongest, weakest } = verdictsOf(all);
-    return weakest[0] ?? strongest[0] ?? selected;
-  }
-
-  function head() {
-    const { facts } = record.shown ?? {};
-    const about = facts
-      ? app.t("consistency.about", {
-          object: subjectOf(app, facts),
-          operations: facts.operations,
-          clients: facts.clients,
-        })
-      : "";
-    return heading(app.t("consistency.run"), about || app.t("consistency.runHint"));
-  }
-
-  function summary() {
-    const { state, why } = record;
-    /** @param {string} look @param {string} role @param {string} words */
-    const line = (look, role, words) => html`<p class=${look} role=${role}>${words}</p>`;
-    if (state === "failed") return line("warn", "alert", app.t("consistency.failed", { why: whyOf(app, why) }));
-    if (state === "wrong") return line("quiet", "alert", app.t("consistency.none", { why: reasonWords(app, why) }));
-    if (!models || !record.shown) return line("quiet", "status", app.t("consistency.loading"));
-    // While the first check runs, what is known so far would read like the verdict.
-    if (state === "running" && record.former.size === 0)
-      return line("verdict-line", "status", app.t("history.checking"));
-    const verdicts = verdictsOf(models);
-    if (verdicts.strongest.length + verdicts.weakest.length > 0)
-      return boundaryView(app, verdicts, state === "running");
-    const said = verdicts.sentence(app, false);
-    return [
-      line("verdict-line", "status", said ?? app.t("consistency.nothingYet")),
-      quiet(app.t("consistency.needsEvidence")),
-    ];
   }
 
   /** The map of all models, and the verdict on the selected one. @param {Models} all */
-  function allModels(all) {
-    const choose = (/** @type {string} */ id) => {
-      [selected, isChosen, overlay.chosen] = [id, true, 0];
-      show();
-    };
-    const model = all.models.find(({ id }) => id === selected);
+  #allModels(all) {
+    const { app, record } = this;
+    const model = all.models.find(({ id }) => id === this.#selected);
     return html`
-      ${mapOf(app, record, all, selected, choose)}
-      ${
-        model &&
-        html`
-          ${heading(titleOf(app, model), availabilityOf(app, model))}
-          <p>${lookUp(app.language, `definition.${selected}`) ?? model.definition} <span class="quiet">${model.source}</span></p>
-          ${record.verdict(selected)?.state === "violated" && buttons(whyButton(app, selected))}
-          ${evidence(app, { record, overlay, jump }, selected)}`
-      }
+      ${mapOf(app, record, all, this.#selected, (id) => this.#choose(id))}
+      ${model && this.#verdictOn(model)}
       ${legendOf(app)}`;
   }
 
-  /** Goes to an operation in the run. @param {number} index */
-  function jump(index) {
-    const { branch } = app.run.frame.cursor;
-    const operation = app.run.playground.operations(branch)[index];
-    if (!operation) return;
-    app.playback.seek(branch, operation.returnIndex ?? operation.callIndex);
-    document.getElementById("time")?.scrollIntoView({ block: "nearest" });
+  /** @param {Models["models"][number]} model */
+  #verdictOn(model) {
+    const { app, record, overlay } = this;
+    const { id, definition, source } = model;
+    return html`
+      ${heading(titleOf(app, model), availabilityOf(app, model))}
+      <p>${lookUp(app.language, `definition.${id}`) ?? definition} <span class="quiet">${source}</span></p>
+      ${record.verdict(id)?.state === "violated" && buttons(whyButton(app, id))}
+      ${evidence(app, { record, overlay, jump: (index) => jump(app, index) }, id)}`;
   }
+}
 
-  app.on("open", () => record.reset());
-  app.on("panel", (id) => app.panels.setOverlay(id === "consistency" ? overlay : null));
-  app.on("language", showSoon);
-  app.panels.setOverlay(overlay);
-  show();
-  return {
-    update() {
-      void record.follow();
-      showSoon();
-    },
-  };
+/** @param {Record} record @param {Models} all */
+const verdictsOf = (record, all) => Verdicts.ofModels(all, record.shown?.facts?.object, (id) => record.verdict(id));
+
+/** A violated model if there is one, because it has evidence to show; else the strongest. @param {Record} record */
+function defaultModel(record) {
+  const { models } = record.checker;
+  if (!models || (record.state === "running" && !record.shown?.isWhole)) return undefined;
+  const { strongest, weakest } = verdictsOf(record, models);
+  return weakest[0] ?? strongest[0];
+}
+
+/** @param {App} app @param {Record} record */
+function head(app, record) {
+  const facts = record.shown?.facts;
+  const about =
+    facts &&
+    app.t("consistency.about", { object: subjectOf(app, facts), operations: facts.operations, clients: facts.clients });
+  return heading(app.t("consistency.run"), about || app.t("consistency.runHint"));
+}
+
+/** @param {App} app @param {Record} record */
+function summary(app, record) {
+  const { state, why } = record;
+  const { models } = record.checker;
+  /** @param {string} look @param {string} role @param {string} words */
+  const line = (look, role, words) => html`<p class=${look} role=${role}>${words}</p>`;
+  if (state === "failed") return line("warn", "alert", app.t("consistency.failed", { why: whyOf(app, why) }));
+  if (state === "wrong") return line("quiet", "alert", app.t("consistency.none", { why: reasonWords(app, why) }));
+  if (!models || !record.shown) return line("quiet", "status", app.t("consistency.loading"));
+  // While the first check runs, what is known so far would read like the verdict.
+  if (state === "running" && record.former.size === 0) return line("verdict-line", "status", app.t("history.checking"));
+  const verdicts = verdictsOf(record, models);
+  if (verdicts.strongest.length + verdicts.weakest.length > 0) return boundaryView(app, verdicts, state === "running");
+  const said = verdicts.sentence(app, false);
+  return [
+    line("verdict-line", "status", said ?? app.t("consistency.nothingYet")),
+    quiet(app.t("consistency.needsEvidence")),
+  ];
+}
+
+/** Goes to an operation in the run. @param {App} app @param {number} index */
+function jump(app, index) {
+  const { branch } = app.run.frame.cursor;
+  const operation = app.run.playground.operations(branch)[index];
+  if (!operation) return;
+  app.playback.seek(branch, operation.returnIndex ?? operation.callIndex);
+  document.getElementById("time")?.scrollIntoView({ block: "nearest" });
 }

@@ -3,7 +3,7 @@
 import { addWords, fetchWords } from "../../i18n/i18n.js";
 import { textOf } from "../../lib/files.js";
 import { addStyles } from "../../lib/workers.js";
-import { createFilePage } from "./file-page.js";
+import { FilePage } from "./file-page.js";
 import "./words.js";
 
 export { FILE_BYTES_MAX } from "./file-check.js";
@@ -17,7 +17,7 @@ addWords({}, async () => {
   return { default: {} };
 });
 
-/** @type {ReturnType<typeof createFilePage> | undefined} */
+/** @type {FilePage | undefined} */
 let page;
 
 /** Fetches the styles and the words. @param {App} app */
@@ -29,7 +29,7 @@ export const prepare = (app) =>
  * @param {import("../../i18n/phrase.js").Phrase[]} [omitted] the core's sentences on the rest of the file's folder
  */
 export function openHistory(app, name, text, omitted = []) {
-  page ??= createFilePage(app, (another) => app.emit("file", another));
+  page ??= new FilePage(app);
   page.open(name, text, omitted);
 }
 
