@@ -8,5 +8,5 @@ import { addStyles } from "../../lib/workers.js";
 addWords(english, () => import("../../locale/zh.forms.js"));
 addStyles("pages/main/forms.css");
 
-export { createCard } from "../../features/rules/violation-card.js";
+export { ViolationCard } from "../../features/rules/violation-card.js";
 export { openNewRun } from "../../features/setup/new-run.js";

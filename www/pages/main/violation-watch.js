@@ -15,7 +15,7 @@ export function watchViolations(host, app, overlays) {
       .load()
       .then(({ forms }) => forms(app))
       .then(
-        ({ createCard }) => createCard(host, app),
+        ({ ViolationCard }) => new ViolationCard(host, app),
         () => {
           // The violation is reported even so.
           app.toast(app.t("toast.violated", { what: app.run.named(violated) }), "bad");
