@@ -10,107 +10,122 @@ import { keymap } from "../../vendor/codemirror.js";
 import { seeManual } from "../../ui/manual-views.js";
 import { reference } from "./reference.js";
 
-/** @param {HTMLElement} host @param {import("../../run/app.js").App} app */
-export function create(host, app) {
+/** @import { App } from "../../run/app.js" */
+
+/** @param {HTMLElement} host @param {App} app */
+export const create = (host, app) => new ScenarioPanel(host, app);
+
+class ScenarioPanel {
   /** The text of the open run, which the editor's is compared with. */
-  let base = "";
+  #base = "";
   /** @type {{thrown: unknown, at: import("../../ui/code-editor.js").Problem | null} | null} */
-  let error = null;
-  let isApplying = false;
-  const editorHost = h("div", { class: "editor" });
-  const editor = new CodeEditor(editorHost, keep, keymap.of([{ key: "Mod-Enter", run: () => Boolean(apply()) }]));
+  #error = null;
+  #isApplying = false;
+  #editorHost = h("div", { class: "editor" });
+  #editor;
+
+  /** @param {HTMLElement} host @param {App} app */
+  constructor(host, app) {
+    this.host = host;
+    this.app = app;
+    const keys = keymap.of([{ key: "Mod-Enter", run: () => Boolean(this.#apply()) }]);
+    this.#editor = new CodeEditor(this.#editorHost, () => this.#keep(), keys);
+    app.on(["open", "restored"], () => this.#onOpen());
+    // The applied text is saved as the next run.
+    app.on("closing", () => this.#isApplying && app.savedRuns.setDraft("scenario"));
+    this.#onOpen();
+  }
+
+  update() {
+    this.#editor.setLabel(this.app.t("scenario.editor"));
+    this.#show();
+  }
+
+  get #isChanged() {
+    return this.#editor.text !== this.#base;
+  }
 
   /** Saves what was typed with the open run: it may hold source code. */
-  function keep() {
-    app.savedRuns.setDraft("scenario", editor.text === base ? undefined : editor.text);
-    show();
+  #keep() {
+    this.app.savedRuns.setDraft("scenario", this.#isChanged ? this.#editor.text : undefined);
+    this.#show();
   }
 
   /** @param {string} text @param {boolean} [canUndo] */
-  function reset(text, canUndo) {
-    base = text;
-    error = null;
-    editor.setText(text, canUndo);
-    editor.mark([]);
-    show();
+  #reset(text, canUndo) {
+    this.#base = text;
+    this.#error = null;
+    this.#editor.setText(text, canUndo);
+    this.#editor.mark([]);
+    this.#show();
   }
 
   /** Takes the open run's text, unless the user has changed the former: a built-in scenario's as its author wrote it. */
-  function onOpen() {
-    if (isApplying) return;
-    const text = app.run.scenarioId === null ? app.run.playground.text() : app.run.scenarioText;
-    const draft = app.savedRuns.drafts.scenario;
-    if (editor.text === base) reset(draft ?? text);
-    base = text;
-    show();
+  #onOpen() {
+    if (this.#isApplying) return;
+    const { run, savedRuns } = this.app;
+    const text = run.scenarioId === null ? run.playground.text() : run.scenarioText;
+    if (!this.#isChanged) this.#reset(savedRuns.drafts.scenario ?? text);
+    this.#base = text;
+    this.#show();
   }
 
-  async function apply() {
-    const { text } = editor;
-    isApplying = true;
+  async #apply() {
+    const { app } = this;
+    const { text } = this.#editor;
+    this.#isApplying = true;
     try {
       if (await app.run.openText(text)) {
-        base = text;
-        error = null;
+        this.#base = text;
+        this.#error = null;
         if (app.run.isCut) app.savedRuns.setDraft("scenario", text);
         else app.toast(app.t("scenario.applied"));
         await noteRounding(app, text);
       }
     } catch (thrown) {
       const { line, column } = Object(thrown);
-      error = { thrown, at: line ? { line, column: column ?? 1 } : null };
-      if (error.at) editor.scrollTo(error.at);
+      this.#error = { thrown, at: line ? { line, column: column ?? 1 } : null };
+      if (this.#error.at) this.#editor.scrollTo(this.#error.at);
     }
-    isApplying = false;
-    editor.mark(error?.at ? [error.at] : []);
-    show();
+    this.#isApplying = false;
+    this.#editor.mark(this.#error?.at ? [this.#error.at] : []);
+    this.#show();
   }
 
   /** Takes the run as it is now. Undo brings back what the user had typed. */
-  function load() {
-    const isChanged = editor.text !== base;
-    reset(app.run.playground.text(), isChanged);
-    keep();
-    if (isChanged) editor.view.focus();
+  #load() {
+    const wasChanged = this.#isChanged;
+    this.#reset(this.app.run.playground.text(), wasChanged);
+    this.#keep();
+    if (wasChanged) this.#editor.view.focus();
   }
 
-  function revert() {
-    reset(base);
-    keep();
+  #revert() {
+    this.#reset(this.#base);
+    this.#keep();
   }
 
-  function show() {
-    const isChanged = editor.text !== base;
-    const at = error?.at;
+  #show() {
+    const { app } = this;
+    const at = this.#error?.at;
     const view = html`
       <div class="panel scenario">
         ${buttons(
-          button(app.t("scenario.apply"), apply, { look: "strong", title: app.t("scenario.applyHint") }),
-          html`<button type="button" class="edge" ?disabled=${!isChanged} @click=${revert}>${app.t("scenario.revert")}</button>`,
-          button(app.t("scenario.load"), load, { title: app.t("scenario.loadHint") }),
+          button(app.t("scenario.apply"), () => this.#apply(), { look: "strong", title: app.t("scenario.applyHint") }),
+          html`<button type="button" class="edge" ?disabled=${!this.#isChanged} @click=${() => this.#revert()}>${app.t("scenario.revert")}</button>`,
+          button(app.t("scenario.load"), () => this.#load(), { title: app.t("scenario.loadHint") }),
         )}
         <p class="quiet">
-          <span role="status">${app.t(isChanged ? "scenario.changed" : "scenario.unchanged")}</span>
+          <span role="status">${app.t(this.#isChanged ? "scenario.changed" : "scenario.unchanged")}</span>
           ${seeManual(app, "scenarios")}
         </p>
         <div class="editor-message" role="alert">
-          ${at && [link(app.t("scenario.place", { line: at.line, column: at.column }), () => editor.goTo(at)), app.t("page.colon")]}
-          ${error && whyOf(app, error.thrown)}
+          ${at && [link(app.t("scenario.place", { line: at.line, column: at.column }), () => this.#editor.goTo(at)), app.t("page.colon")]}
+          ${this.#error && whyOf(app, this.#error.thrown)}
         </div>
-        ${editorHost}
-        <div>${guard([app.language, app.run.descriptor], () => reference(app))}</div>
+        ${this.#editorHost}
+        <div>${guard([app.language, app.run.sheet], () => reference(app))}</div>
       </div>`;
-    render(view, host);
+    render(view, this.host);
   }
-
-  app.on(["open", "restored"], onOpen);
-  // The applied text is saved as the next run.
-  app.on("closing", () => isApplying && app.savedRuns.setDraft("scenario"));
-  onOpen();
-  return {
-    update() {
-      editor.setLabel(app.t("scenario.editor"));
-      show();
-    },
-  };
 }

@@ -74,5 +74,5 @@ export { openHelp } from "./help.js";
 export { goToNextEvent } from "./next-event.js";
 export { openOverflowMenu } from "./overflow-menu.js";
 export { openSpeedMenu } from "./speed-menu.js";
-export { createTabs } from "./tabs.js";
+export { Tabs } from "./tabs.js";
 export { togglePresentation } from "./presentation.js";

@@ -7,7 +7,7 @@
  * @param {import("./overlays.js").Overlays} overlays
  */
 export function prepareSide(host, app, overlays) {
-  /** @type {ReturnType<typeof import("./tabs.js").createTabs> | null} */
+  /** @type {import("./tabs.js").Tabs | null} */
   let tabs = null;
   /** @type {unknown} */
   let latest = null;
@@ -18,8 +18,8 @@ export function prepareSide(host, app, overlays) {
       return;
     }
     overlays.load().then(
-      ({ createTabs }) => {
-        tabs ??= createTabs(host, app);
+      ({ Tabs }) => {
+        tabs ??= new Tabs(host, app);
         // Only the last that was asked for opens.
         if (wanted === latest) tabs.show(wanted.id, wanted.request);
       },
