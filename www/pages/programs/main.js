@@ -15,7 +15,7 @@ import { themeButton } from "../../ui/theme-button.js";
 import { createToasts } from "../../ui/toast.js";
 import { createBar } from "./bar.js";
 import { Connection } from "./connection.js";
-import { createDetails } from "./details.js";
+import { Details } from "./details.js";
 import { diagramSource } from "./diagram-source.js";
 import { DROPPED, exchange } from "../../lib/handover.js";
 import { manualButton } from "../../ui/manual-views.js";
@@ -51,13 +51,13 @@ async function boot() {
   nameCanvas();
   run.on("language", nameCanvas);
   run.on("tick", () => run.fly() && run.invalidate());
-  const { choose } = createDetails(part("details"), run);
+  const details = new Details(part("details"), run);
   const diagram = new Diagram(part("time"), run, diagramSource(run));
   run.on("change", () => diagram.update());
   run.on("replaced", () => run.frame && diagram.reset());
   run.on("choose", (chosen) => {
-    if (chosen?.type === "node") choose({ type: "node", name: run.frame.nodes[chosen.node].name });
-    if (chosen?.type === "client") choose({ type: "client", name: run.frame.clients[chosen.client].name });
+    if (chosen?.type === "node") details.choose({ type: "node", name: run.frame.nodes[chosen.node].name });
+    if (chosen?.type === "client") details.choose({ type: "client", name: run.frame.clients[chosen.client].name });
   });
   printScaled(part("time"));
   createBar(part("bar"), run);
@@ -67,7 +67,7 @@ async function boot() {
     run.playback.toggle();
     return true;
   });
-  takeClicks(part("stage"), stage, choose);
+  takeClicks(part("stage"), stage, details);
   takeDrops(run, (file) => void openFile(run, file));
   createStatus(part("told"), run);
   run.on("open", () => {
@@ -75,7 +75,7 @@ async function boot() {
     part("welcome").hidden = true;
   });
   // On a phone the details are far below the verdict.
-  run.on("replaced", () => choose(null, { preventScroll: true }));
+  run.on("replaced", () => details.choose(null, { preventScroll: true }));
   run.on("language", () => applyLanguage(run.language));
   watchSystemTheme(() => run.emit("theme"));
 
@@ -127,15 +127,15 @@ function showTexts() {
  * A click on the stage shows the details of a node, client or message.
  * @param {HTMLElement} host
  * @param {Stage} stage
- * @param {ReturnType<typeof createDetails>["choose"]} choose
+ * @param {Details} details
  */
-function takeClicks(host, stage, choose) {
+function takeClicks(host, stage, details) {
   host.addEventListener("click", (event) => {
     if (!run.frame) return;
     const target = hitTest(stage.surface.scene, stage.surface.pointOf(event), TOLERANCE)?.target;
-    if (target?.type === "message") choose({ type: "message", id: target.id });
-    else if (target?.type === "node") choose({ type: "node", name: run.recording.nodes[target.node] });
-    else if (target?.type === "client") choose({ type: "client", name: run.frame.clients[target.client].name });
-    else choose(null);
+    if (target?.type === "message") details.choose({ type: "message", id: target.id });
+    else if (target?.type === "node") details.choose({ type: "node", name: run.recording.nodes[target.node] });
+    else if (target?.type === "client") details.choose({ type: "client", name: run.frame.clients[target.client].name });
+    else details.choose(null);
   });
 }
