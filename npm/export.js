@@ -22,7 +22,8 @@ const MANIFEST = "consensus-playground-export.json";
 const PAGES = ["index.html", "compare.html", "consistency.html", "programs.html", "embed/index.html"];
 const FOLDERS = ["pkg", "scenarios", "q"];
 /** Files for Node and bundlers; and Markdown, which a site generator would take for pages. */
-const UNHOSTED = /^pkg\/(npm\/|render\/|part_render|[^/]*\.(js|html)$|(checksum|sources)\.txt$|package\.json$)|\.(ts|md)$/;
+const UNHOSTED =
+  /^pkg\/(npm\/|render\/|part_render|[^/]*\.(js|html)$|(checksum|sources)\.txt$|package\.json$)|\.(ts|md)$/;
 /** No name begins with a dot, so such a path stays inside its folder. */
 const PLAIN_PATH = /^[\w-][\w.-]*(\/[\w-][\w.-]*)*$/;
 const CONFLICTS_SHOWN = 5;

@@ -49,7 +49,12 @@ const pastOf = (diagram) => ({
 export function emblem({ scenario, at }) {
   const playground = openPlayground(scenario);
   goToMoment(playground, at);
-  const moment = { playground, frame: frameOf(playground), about: playground.about(), descriptor: playground.descriptor() };
+  const moment = {
+    playground,
+    frame: frameOf(playground),
+    about: playground.about(),
+    descriptor: playground.descriptor(),
+  };
   const { scene: stage, context } = layoutMoment(moment, {
     ...STAGE,
     t: (key, values) => translate("en", key, values),

@@ -49,4 +49,7 @@ for (const { id, text, used_by } of licenses.toSorted((one, other) => other.used
 const texts = [...sections.values()].map(
   ({ id, text, credits }) => `==== ${id}\n\n${[...credits].sort().join("\n")}\n\n${text}`,
 );
-writeFileSync(join(root, "pkg/THIRD-PARTY-LICENSES.txt"), `${[HEAD, ...texts, "==== JavaScript", notice()].join("\n\n")}\n`);
+writeFileSync(
+  join(root, "pkg/THIRD-PARTY-LICENSES.txt"),
+  `${[HEAD, ...texts, "==== JavaScript", notice()].join("\n\n")}\n`,
+);

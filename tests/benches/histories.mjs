@@ -11,7 +11,7 @@ const ROUND_MS = 20;
 const TIMES_MAX = 1 << 16;
 
 start();
-let etcd = { native: 0, wasm: 0, files: 0 };
+const etcd = { native: 0, wasm: 0, files: 0 };
 for (const name of native("names").trim().split("\n")) measure(name);
 for (const line of native("failing").trim().split("\n")) {
   const [name, ratio] = line.split(" ");

@@ -68,8 +68,8 @@ function seeking() {
   const next = randomMoments(ACTIONS);
   const moments = Array.from({ length: SEEKS }, next);
   // Each moment counts as the best of its rounds: what else the machine does must not be the worst.
-  const seeks = new Array(SEEKS).fill(Infinity);
-  const pictures = new Array(SEEKS).fill(Infinity);
+  const seeks = Array.from({ length: SEEKS }, () => Infinity);
+  const pictures = Array.from({ length: SEEKS }, () => Infinity);
   for (let round = 0; round < SEEK_ROUNDS; round++) {
     moments.forEach((moment, place) => {
       const seek = milliseconds(() => playground.seek(0, moment)) * 1000;

@@ -66,7 +66,9 @@ test("the element keeps its attributes' values, events, parts and colours @short
       const noteParts = ({ shadowRoot }) => {
         for (const { part } of shadowRoot.querySelectorAll("[part]"))
           facts.push(...[...part].map((name) => `part ${name}`));
-        const css = shadowRoot.adoptedStyleSheets.flatMap((descriptor) => [...descriptor.cssRules].map((rule) => rule.cssText));
+        const css = shadowRoot.adoptedStyleSheets.flatMap((descriptor) =>
+          [...descriptor.cssRules].map((rule) => rule.cssText),
+        );
         facts.push(...[...css.join().matchAll(/var\((--cp-[\w-]+)/g)].map(([, name]) => `colour ${name}`));
       };
       for (const [title, attributes] of all) {

@@ -137,7 +137,12 @@ test("a film has a step for each moment, in order, and stays within its bounds",
     });
     for (const at of [from, Math.floor((from + to) / 2), to]) {
       playground.seek(0, at);
-      const moment = { playground, frame: frameOf(playground), about: playground.about(), descriptor: playground.descriptor() };
+      const moment = {
+        playground,
+        frame: frameOf(playground),
+        about: playground.about(),
+        descriptor: playground.descriptor(),
+      };
       const said = captionOf(moment, { words, t }).text;
       assert.ok(steps[at - from].caption.startsWith(said), `${id} at ${at}`);
     }

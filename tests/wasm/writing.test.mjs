@@ -7,7 +7,9 @@ import { Translator } from "../../www/i18n/messages.js";
 import { Playground, protocolText, shippedText } from "../../pkg/node.js";
 
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url));
-const translator = new Translator(...["written", "common"].map((name) => JSON.parse(read(`pkg/words/zh/${name}.json`))));
+const translator = new Translator(
+  ...["written", "common"].map((name) => JSON.parse(read(`pkg/words/zh/${name}.json`))),
+);
 
 /** Changes of the shipped election, each of which is a mistake that people make. */
 const MISTAKES = [

@@ -26,7 +26,8 @@ export const readTopics = (folder = FOLDER) => JSON.parse(readFileSync(join(fold
 export function readAnswers(folder = FOLDER) {
   const ids = readTopics(folder).flatMap(({ answers }) => answers);
   const unlisted = readdirSync(folder).find((name) => name.endsWith(".md") && !ids.includes(name.split(".")[0]));
-  if (unlisted) throw new AnswerError(`content/answers/${unlisted}`, 1, `expected its name in content/answers/${TOPICS}`);
+  if (unlisted)
+    throw new AnswerError(`content/answers/${unlisted}`, 1, `expected its name in content/answers/${TOPICS}`);
   return ids.map((id) => readAnswer(id, folder));
 }
 
@@ -39,7 +40,8 @@ export function readAnswer(id, folder = FOLDER) {
     throw new AnswerError(`content/answers/${TOPICS}`, 1, `expected “${id}” in exactly one topic`);
   const [en, zh] = LANGUAGES.map((language) => {
     const name = fileName(id, language, "md");
-    if (!existsSync(join(folder, name))) throw new AnswerError(`content/answers/${TOPICS}`, 1, `content/answers/${name} is missing`);
+    if (!existsSync(join(folder, name)))
+      throw new AnswerError(`content/answers/${TOPICS}`, 1, `content/answers/${name} is missing`);
     const text = parseAnswer(readFileSync(join(folder, name), "utf8"), `content/answers/${name}`, language);
     checkLinks(text, new Set(ids.filter((other) => other !== id).map((other) => fileName(other, language, "md"))));
     return text;

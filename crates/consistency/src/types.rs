@@ -4,7 +4,7 @@ use ts_rs::TypeVisitor;
 
 use crate::formats::Preview;
 use crate::report::{
-    CycleView, Facts, JudgedFile, LevelView, Models, Overview, PictureView, Standing,
+    CycleView, Facts, JudgedFile, LevelView, Models, Overview, PictureView, Ranking, Standing,
 };
 use crate::typescript::Declared;
 
@@ -18,6 +18,7 @@ fn the_types_are_those_of_rust() {
     types.visit::<JudgedFile>();
     types.visit::<Models>();
     types.visit::<PictureView>();
+    types.visit::<Ranking>();
     types.visit::<Standing>();
     types.check("types/types.d.ts");
 }

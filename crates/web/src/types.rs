@@ -63,6 +63,7 @@ fn the_types_of_the_page_are_those_of_rust() {
     types.visit::<consensus_playground::model::caveat::Caveat>();
     types.visit::<course::Chapter>();
     types.visit::<course::assignment::Assignment>();
+    types.visit::<course::assignment::TaskMarks>();
     types.visit::<course::Quiz>();
     types.visit::<course::StepReason>();
     types.visit::<consensus_playground::experiments::survey::Survey>();

@@ -41,7 +41,7 @@ pub fn is_task(source: &str) -> bool {
     files::has_task_directive(&text_file::plain(source))
 }
 
-fn directive(number: u32, line: &str) -> Option<Directive<'_>> {
+pub(super) fn directive(number: u32, line: &str) -> Option<Directive<'_>> {
     let rest = line.trim().strip_prefix("#:")?.trim_start();
     let (keyword, value) = rest.split_once(' ').unwrap_or((rest, ""));
     Some(Directive { number, keyword, value: value.trim_start() })

@@ -6,11 +6,13 @@
 mod assumptions;
 mod gap;
 mod grade;
+mod marks;
 mod markup;
 #[cfg(not(target_arch = "wasm32"))]
 mod review;
 
 pub use grade::{Grade, conclusion};
+pub use marks::TaskMarks;
 #[cfg(not(target_arch = "wasm32"))]
 pub use markup::difference;
 pub use markup::is_task;

@@ -7,8 +7,8 @@ import { withModule } from "../user-modules.js";
 
 /** @import { Handlers, Progress } from "./search-worker.js" */
 /**
- * @typedef {{view?: import("./search.js").View, story?: import("./search.js").Story | null,
- *   survey?: import("../../../src/page/types.js").Survey, grade?: "met" | "failed" | "undecided", problem?: import("../../i18n/phrase.js").Phrase,
+ * @typedef {{view?: import("./search.js").View, counterexample?: import("./search.js").Counterexample | null,
+ *   survey?: import("../../../crates/web/types/types.js").Survey, grade?: "met" | "failed" | "undecided", problem?: import("../../i18n/phrase.js").Phrase,
  *   isSampled?: boolean, conclusion?: import("../../../pkg/consensus_playground.js").Conclusion}} Result
  * @typedef {Partial<Awaited<ReturnType<Handlers["grade"]>> & Awaited<ReturnType<Handlers["survey"]>>>} Answer
  */

@@ -48,7 +48,7 @@ const captioned = new Promise((resolve) => (hear = resolve));
 const handlers = {
   /** @param {Scenario & {request: string}} job @param {OnProgress} onProgress */
   explore: (job, onProgress) => explore(job, () => job.request, onProgress),
-  /** @param {Scenario & {challenge: import("../../../src/page/types.js").Challenge}} job @param {OnProgress} onProgress */
+  /** @param {Scenario & {challenge: import("../../../crates/web/types/types.js").Challenge}} job @param {OnProgress} onProgress */
   hint({ challenge, ...job }, onProgress) {
     return explore(job, () => hintRequest(challenge.start, challenge.solution, challenge.goal), onProgress);
   },
@@ -131,7 +131,7 @@ async function explore(job, makeRequest, onProgress) {
   const [caveats, report] = await phrased(() => /** @type {const} */ ([explorer.caveats(), explorer.report()]));
   const hasDeadEnd = caveats.some(({ kind }) => kind === "dead-end");
   const deadEnd = hasDeadEnd ? await callCoreAsync(() => explorer.deadEndLink()) : undefined;
-  return { story, grade, why, conclusion, caveats, report, deadEnd };
+  return { counterexample, grade, why, conclusion, caveats, report, deadEnd };
 }
 
 /**
@@ -145,7 +145,9 @@ async function told(explorer, text) {
   const counterexample = await phrased(() => explorer.counterexample(language, title, note));
   if (!counterexample) return null;
   const transcript = await callCoreAsync(() => transcriptOf(counterexample.text)).catch(() => undefined);
-  const reasons = await callCoreAsync(() => reasonsOf(text, counterexample.text, counterexample.lines.length)).catch(() => undefined);
+  const reasons = await callCoreAsync(() => reasonsOf(text, counterexample.text, counterexample.lines.length)).catch(
+    () => undefined,
+  );
   const sentences = await callCoreAsync(() => sentencesAt(counterexample.text, reasons ?? [])).catch(() => undefined);
   return { ...counterexample, transcript, reasons, sentences };
 }

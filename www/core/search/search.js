@@ -7,8 +7,8 @@ import { isCoreError, phraseOf } from "../errors.js";
 import { withModule } from "../user-modules.js";
 
 /** @import { Handlers, Progress } from "./search-worker.js" */
-/** @typedef {import("../../../src/page/types.js").SearchPlan} Plan */
-/** @typedef {import("../../../src/page/types.js").SearchForm} Form */
+/** @typedef {import("../../../crates/web/types/types.js").SearchPlan} Plan */
+/** @typedef {import("../../../crates/web/types/types.js").SearchForm} Form */
 /**
  * @typedef {{descriptor: import("../types.js").Descriptor, title: import("../types.js").Words, index: number}} From where a search begins: the
  *   protocol, the scenario and the moment
@@ -19,7 +19,7 @@ import { withModule } from "../user-modules.js";
  * @typedef {{language: string, title: string, note: string}} Caption the words under which a run is sent to others
  * @typedef {"waiting"|"running"|"exhausted"|"covered"|"limited"|"found"|"stopped"|"died"} LevelState
  * @typedef {Plan["levels"][number] & {state: LevelState, view: View | null, searchedMs: number, lane: number, memoryBytes: number,
- *   worker: WorkerClient<Handlers> | null, why: string, deadEnd?: string, caveats: import("../../../src/page/types.js").Caveat[],
+ *   worker: WorkerClient<Handlers> | null, why: string, deadEnd?: string, caveats: import("../../../crates/web/types/types.js").Caveat[],
  *   conclusion?: import("../../../pkg/consensus_playground.js").Conclusion,
  *   report?: import("../../../crates/web/types/types.js").SearchReport | null}} Level lane: several budgets are searched beside each other, a worker each
  * @typedef {{text: string, form: Form, plan: Plan, from: From}} Request
@@ -222,7 +222,7 @@ export class Search {
   }
 
   /** @param {Level} level @param {Awaited<ReturnType<Handlers["explore"]>>} result */
-  #finish(level, { story, conclusion, caveats, report, deadEnd }) {
+  #finish(level, { counterexample, conclusion, caveats, report, deadEnd }) {
     Object.assign(level, { conclusion, caveats, report, deadEnd });
     this.isRandomised ||= Boolean(report?.isSampled);
     const word = level.view?.progress;

@@ -118,7 +118,9 @@ function addIcons({ scene, em }, { tile, node, colour, isInverted, emblem }, lin
 
 /** The alternatives for a period, such as "term 3" and "T3". @type {(context: Pick<Context, "descriptor">, period: number) => string[]} */
 export const periodTexts = ({ descriptor }, period) =>
-  descriptor.period ? [`${descriptor.period} ${period}`, `${(descriptor.letter ?? descriptor.period[0]).toUpperCase()}${period}`] : [];
+  descriptor.period
+    ? [`${descriptor.period} ${period}`, `${(descriptor.letter ?? descriptor.period[0]).toUpperCase()}${period}`]
+    : [];
 
 /** @type {(context: Context, header: Header, line: Line, hasOwnLine: boolean) => void} */
 function addChip(context, { tile: { chip }, isFlat, outcome }, line, hasOwnLine) {

@@ -51,9 +51,9 @@ export class SourceCheck {
     const cell = await callCoreAsync(() => cellRequest(app));
     this.clear();
     if (app.savedRuns.hasDraft) return;
-    const { playground, sheet, about } = app.run;
+    const { playground, descriptor, about } = app.run;
     const text = playground.checkStart(off.join(" "));
-    const from = { sheet, title: about.title, index: 0 };
+    const from = { descriptor, title: about.title, index: 0 };
     const request = { text, form: playground.searchForm(cell), plan: playground.checkPlan(cell), from };
     const search = new Search(request, ({ why }) => ({
       language: app.language,
@@ -63,7 +63,7 @@ export class SourceCheck {
     this.adopt(search, off);
     search.onChange = () => {
       if (this.#last?.search !== search) return;
-      if (search.story && app.run.playground === playground) void this.#play();
+      if (search.counterexample && app.run.playground === playground) void this.#play();
       this.#refresh();
     };
     this.#setShown(true);
@@ -95,10 +95,10 @@ export class SourceCheck {
 
   async #play() {
     const { app } = this;
-    const story = this.#last?.search.story;
+    const counterexample = this.#last?.search.counterexample;
     try {
-      if (!story || !(await this.#last?.basis.openFound(story.text))) return;
-      narrate(app, story);
+      if (!counterexample || !(await this.#last?.basis.openFound(counterexample.text))) return;
+      narrate(app, counterexample);
       this.#setShown(false);
       if (isNarrow()) app.panels.show("");
     } catch (error) {
@@ -139,7 +139,7 @@ export class SourceCheck {
     const [state, budget] = [verdictWords(app, search), budgetParts(app, search).join(app.t("page.and"))];
     const again = (/** @type {{id: string, text: string}} */ { id, text }) => {
       const isOff = off.includes(id);
-      const words = app.t(isOff ? "check.with" : "check.without", { rule: plain(id, app.run.sheet) });
+      const words = app.t(isOff ? "check.with" : "check.without", { rule: plain(id, app.run.descriptor) });
       return button(words, () => this.start(isOff ? off.filter((other) => other !== id) : [...off, id]), {
         title: text,
       });
@@ -154,8 +154,8 @@ export class SourceCheck {
       ${summary(app, search, off)}
       ${parts}
       ${buttons(
-        search.story && button(app.t("explore.play"), () => this.#play(), { look: "strong" }),
-        search.isOpen ? button(app.t("explore.stop"), () => search.stop()) : app.run.sheet.rules.map(again),
+        search.counterexample && button(app.t("explore.play"), () => this.#play(), { look: "strong" }),
+        search.isOpen ? button(app.t("explore.stop"), () => search.stop()) : app.run.descriptor.rules.map(again),
         button(app.t("check.options"), () => app.panels.show("explore")),
       )}`;
   }

@@ -1,25 +1,26 @@
 // The gaps of a task in the editor: they are marked, and a student can type only there. This is a convenience; the
 // core checks the rest of the text by its checksum.
 
+import { taskMarks } from "../../../pkg/consensus_playground.js";
+import { callCore } from "../../core/engine.js";
 import { Decoration, EditorState, EditorView, indentService } from "../../vendor/codemirror.js";
 
-const GAP = /^( *#: (?:answer|solution)\n)([^]*?)\n *#: end$/gm;
 const MARK = Decoration.line({ class: "cm-task-gap" });
+/** @type {ReturnType<typeof taskMarks>} */
+const NO_MARKS = { isTask: false, checksum: null, gaps: [] };
+
+/** The editor is empty until its part of the core has arrived. @param {string} text */
+const marksOf = (text) => (text ? callCore(() => taskMarks(text)) : NO_MARKS);
 
 /** @param {string} text */
-export const isTask = (text) => /^\s*#:[ \t]*((task|checksum|reach)( |$)|(solution|answer)\s*$)/m.test(text);
+export const isTask = (text) => marksOf(text).isTask;
 /** Names the task that a students' version belongs to. @param {string} text */
-export const checksumOf = (text) => /^#: checksum (\w+)/m.exec(text)?.[1];
+export const checksumOf = (text) => marksOf(text).checksum ?? undefined;
 /** True for the students' version of a task. @param {string} text */
 export const isHandout = (text) => checksumOf(text) !== undefined;
 
 /** The ranges between the lines that mark gaps. @param {string} text */
-export function gapsIn(text) {
-  return [...text.matchAll(GAP)].map(({ index, 1: opening, 2: content }) => {
-    const from = index + opening.length;
-    return { from, to: from + content.length };
-  });
-}
+export const gapsIn = (text) => marksOf(text).gaps.map(([from, to]) => ({ from, to }));
 
 export const markedGaps = EditorView.decorations.compute(["doc"], ({ doc }) => {
   const marks = [];

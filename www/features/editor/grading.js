@@ -7,7 +7,7 @@ import { runJob } from "../../core/search/job.js";
 import { pageAddress } from "../../lib/root.js";
 import { keepDone } from "../../run/course-progress.js";
 
-/** @import { Assignment } from "../../../src/page/types.js" */
+/** @import { Assignment } from "../../../crates/web/types/types.js" */
 /** @import { Result } from "../../core/search/job.js" */
 
 const GRADES = /** @type {const} */ ({ holds: "met", violated: "failed", inconclusive: "undecided" });

@@ -35,7 +35,7 @@ class ProtocolPanel {
   #number = null;
   /** The saved answer to the task that was just opened anew. @type {import("../../run/saved-runs.js").SavedRun | undefined} */
   #answer;
-  /** The first function of the figure that was seen to fail in a run. @type {{playground?: unknown, failure?: import("../../../src/page/types.js").TextProblem | null}} */
+  /** The first function of the figure that was seen to fail in a run. @type {{playground?: unknown, failure?: import("../../../crates/web/types/types.js").TextProblem | null}} */
   #figure = {};
   /** True if the editor gets the focus as soon as it has its text. */
   #wantsFocus = false;
@@ -260,12 +260,14 @@ function problemLinks(app, code, problems) {
 
 /** The lines that make the open run's source a task. @param {App} app */
 function taskHeader(app) {
-  const { about, sheet } = app.run;
-  const kinds = /** @type {const} */ (["operations", "timers", "commands"]).filter((kind) => sheet[kind].length > 0);
+  const { about, descriptor } = app.run;
+  const kinds = /** @type {const} */ (["operations", "timers", "commands"]).filter(
+    (kind) => descriptor[kind].length > 0,
+  );
   const lines = [
     `task ${app.t("task.instruction")}`,
     `nodes ${Math.min(about.nodes, TASK_NODES)}`,
-    `clients ${sheet.operations.length > 0 ? 2 : 0}`,
+    `clients ${descriptor.operations.length > 0 ? 2 : 0}`,
     `budget ${kinds.map((kind) => `${kind}=2`).join(",") || "crashes=1"}`,
   ];
   return `${lines.map((line) => `#: ${line}\n`).join("")}\n`;

@@ -75,17 +75,21 @@ export class TaskVerdict {
 
 /**
  * @param {App} app
- * @param {import("../../../src/page/types.js").Assignment["requirements"][number]} requirement
+ * @param {import("../../../crates/web/types/types.js").Assignment["requirements"][number]} requirement
  * @param {import("../../core/search/job.js").Result} [result]
  */
 function row(app, { isGoal, subject }, result) {
-  const { grade = /** @type {const} */ ("running"), view, story, problem } = result ?? {};
+  const { grade = /** @type {const} */ ("running"), view, counterexample, problem } = result ?? {};
   const property = subject === "invariants" || subject === "liveness" ? subject : "always";
   const demand = /** @type {const} */ (`task.${isGoal ? "reach" : property}`);
   const states = view?.distinct.toLocaleString(app.language) ?? "";
   const why = problem ?? (isGoal ? null : view?.why);
-  const outcome = why ? app.withNames(app.translated(why)) : app.t(`task.row.${story ? "found" : grade}`, { states });
-  const showRun = story && link(app.t("task.showRun"), () => play(app, story).catch((error) => app.reportError(error)));
+  const outcome = why
+    ? app.withNames(app.translated(why))
+    : app.t(`task.row.${counterexample ? "found" : grade}`, { states });
+  const showRun =
+    counterexample &&
+    link(app.t("task.showRun"), () => play(app, counterexample).catch((error) => app.reportError(error)));
   return html`
     <li class=${grade}>
       ${icon(ICONS[grade], 14)}
@@ -93,9 +97,9 @@ function row(app, { isGoal, subject }, result) {
     </li>`;
 }
 
-/** @param {App} app @param {import("../../core/search/search.js").Story} story */
-async function play(app, story) {
-  if (await app.run.openText(story.text)) narrate(app, story);
+/** @param {App} app @param {import("../../core/search/search.js").Counterexample} counterexample */
+async function play(app, counterexample) {
+  if (await app.run.openText(counterexample.text)) narrate(app, counterexample);
 }
 
 /** Says how to write a goal for this protocol. @param {App} app */

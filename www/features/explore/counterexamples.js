@@ -73,8 +73,8 @@ export class Counterexamples {
   }
 
   #defaultRule() {
-    const { frame, sheet } = this.app.run;
-    return frame.rules.find(({ on }) => !on)?.id ?? this.withAllRules()[0] ?? sheet.rules[0]?.id ?? "";
+    const { frame, descriptor } = this.app.run;
+    return frame.rules.find(({ on }) => !on)?.id ?? this.withAllRules()[0] ?? descriptor.rules[0]?.id ?? "";
   }
 
   /** @param {string} id */
@@ -128,11 +128,11 @@ export class Counterexamples {
 
   #options() {
     const { app } = this;
-    const { sheet, frame } = app.run;
+    const { descriptor, frame } = app.run;
     const group = (/** @type {boolean} */ isOn) => {
       const choices = frame.rules
         .filter(({ on }) => on === isOn)
-        .map(({ id }) => ({ value: id, words: plain(id, sheet) }));
+        .map(({ id }) => ({ value: id, words: plain(id, descriptor) }));
       const label = app.t(isOn ? "explore.known.areOn" : "explore.known.areOff");
       return choices.length > 0 && html`<optgroup label=${label}>${options(choices, this.#rule)}</optgroup>`;
     };
@@ -149,8 +149,8 @@ export class Counterexamples {
  * @param {App} app @param {string} rule @param {number} formerNodes
  */
 function tellOtherChanges(app, rule, formerNodes) {
-  const { frame, sheet, about } = app.run;
-  const others = frame.rules.filter(({ id, on }) => !on && id !== rule).map(({ id }) => plain(id, sheet));
+  const { frame, descriptor, about } = app.run;
+  const others = frame.rules.filter(({ id, on }) => !on && id !== rule).map(({ id }) => plain(id, descriptor));
   const changes = [
     about.nodes !== formerNodes && app.t("explore.known.nodes", { nodes: about.nodes }),
     others.length > 0 && app.t("explore.known.alsoOff", { names: others.join(app.t("page.and")) }),

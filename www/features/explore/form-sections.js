@@ -48,7 +48,7 @@ export function originSection(form) {
 function originWords({ app, isFromHere }) {
   const { cursor, rules, checks } = app.run.frame;
   const violated = checks.filter((check) => check.violated).map(({ id }) => id);
-  const off = rules.filter(({ on }) => !on).map(({ id }) => plain(id, app.run.sheet));
+  const off = rules.filter(({ on }) => !on).map(({ id }) => plain(id, app.run.descriptor));
   return [
     off.length > 0 ? app.t("explore.rulesOff", { names: off.join(app.t("page.and")) }) : app.t("explore.rulesOn"),
     // A violation in the initial state is found like any other.
@@ -91,7 +91,7 @@ export function strategySection(form) {
     checkbox(words, !values[key].includes(member), (isOn) => {
       values[key] = isOn ? values[key].filter((other) => other !== member) : [...values[key], member];
     });
-  const timers = app.run.sheet.timers.map(({ name }, index) => exclusion(name, "silent", offered.timers[index]));
+  const timers = app.run.descriptor.timers.map(({ name }, index) => exclusion(name, "silent", offered.timers[index]));
   const reductions = offered.reductions.map((name) => exclusion(app.t(`explore.reduction.${name}`), "off", name));
   return html`
     <details ?open=${guard([], () => form.plan().hasDetails)}>

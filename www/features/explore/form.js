@@ -16,7 +16,7 @@ import { subjectOf } from "./parts.js";
 
 export class SearchForm {
   /** What the protocol offers. Like the values, it is filled in before the form is first drawn. */
-  offered = /** @type {import("../../../src/page/types.js").SearchOptions} */ ({});
+  offered = /** @type {import("../../../crates/web/types/types.js").SearchOptions} */ ({});
   values = /** @type {Form} */ ({});
   /** True if the chosen strategy draws random runs. */
   isSeeded = false;
@@ -97,10 +97,10 @@ export class SearchForm {
     app.playback.pause();
     this.#show();
     try {
-      const { playground, sheet, about, frame } = app.run;
+      const { playground, descriptor, about, frame } = app.run;
       const text = isFromHere ? playground.searchText() : playground.searchStart(rule);
       const index = isFromHere ? frame.cursor.index : frame.figure.isCell ? lengthOf(app, text) : 0;
-      const from = { sheet, title: about.title, index };
+      const from = { descriptor, title: about.title, index };
       start({ text, form: structuredClone(this.values), plan: this.plan(isKnown), from }, new Basis(app, isFromHere));
     } catch (error) {
       this.#problem = whyOf(app, error);

@@ -48,7 +48,7 @@ export class LastSearch {
     const { branch, index } = app.run.frame.cursor;
     search.onChange = () => {
       this.#showSoon();
-      if (search.state !== "found" || !search.story) return;
+      if (search.state !== "found" || !search.counterexample) return;
       search.onChange = this.#showSoon;
       const { cursor } = app.run.frame;
       const isUnmoved = app.run.playground === playground && cursor.branch === branch && cursor.index === index;

@@ -44,7 +44,8 @@ export function subjectOf(app) {
  */
 export function propertyWords(app, word) {
   return (
-    lookUp(app.language, `explore.property.${word}`) ?? app.t("explore.property", { model: plain(word, app.run.descriptor) })
+    lookUp(app.language, `explore.property.${word}`) ??
+    app.t("explore.property", { model: plain(word, app.run.descriptor) })
   );
 }
 

@@ -40,7 +40,8 @@ export function resultView(app, search, basis, statistics) {
 }
 
 /** @param {App} app @param {Search} search */
-const invariantOf = (app, search) => app.run.descriptor.invariants.find(({ id }) => id === search.found?.view?.property);
+const invariantOf = (app, search) =>
+  app.run.descriptor.invariants.find(({ id }) => id === search.found?.view?.property);
 
 /** Where the search started, and its goal. @param {App} app @param {Search} search */
 export function originWords(app, search) {

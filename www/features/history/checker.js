@@ -17,22 +17,23 @@ import { yieldToCalls } from "../../lib/rpc.js";
  * `isFile` its preview.
  * @typedef {{text: string, object: string | null, steps: number, memoryBytes: number, byLevels?: boolean,
  *   isFile?: boolean}} Question
- * @typedef {import("../../../crates/consistency/src/types.js").Facts} Facts
- * @typedef {import("../../../crates/consistency/src/types.js").Told} Told
- * @typedef {import("../../../crates/consistency/src/types.js").OrderView} Order
- * @typedef {import("../../../crates/consistency/src/types.js").CycleView} Cycle
- * @typedef {import("../../../crates/consistency/src/types.js").VerdictView & {cycle?: Cycle}} Verdict
- * @typedef {import("../../../crates/consistency/src/types.js").LevelView} Level
- * @typedef {import("../../../crates/consistency/src/types.js").Overview} Overview
- * @typedef {import("../../../crates/consistency/src/types.js").Standing} Standing
- * @typedef {import("../../../crates/consistency/src/types.js").DrawnBar} Bar
- * @typedef {import("../../../crates/consistency/src/types.js").PictureView & {markup: string, overview: Overview}} Picture
- * @typedef {import("../../../crates/consistency/src/types.js").Models} Models
- * @typedef {import("../../../crates/consistency/src/preview.js").Preview} Preview
+ * @typedef {import("../../../crates/consistency/types/types.js").Facts} Facts
+ * @typedef {import("../../../crates/consistency/types/types.js").Told} Told
+ * @typedef {import("../../../crates/consistency/types/types.js").OrderView} Order
+ * @typedef {import("../../../crates/consistency/types/types.js").CycleView} Cycle
+ * @typedef {import("../../../crates/consistency/types/types.js").VerdictView & {cycle?: Cycle}} Verdict
+ * @typedef {import("../../../crates/consistency/types/types.js").LevelView} Level
+ * @typedef {import("../../../crates/consistency/types/types.js").Overview} Overview
+ * @typedef {import("../../../crates/consistency/types/types.js").Ranking} Ranking
+ * @typedef {import("../../../crates/consistency/types/types.js").Standing} Standing
+ * @typedef {import("../../../crates/consistency/types/types.js").DrawnBar} Bar
+ * @typedef {import("../../../crates/consistency/types/types.js").PictureView & {markup: string, overview: Overview}} Picture
+ * @typedef {import("../../../crates/consistency/types/types.js").Models} Models
+ * @typedef {import("../../../crates/consistency/types/preview.js").Preview} Preview
  * @typedef {ReturnType<Judging["conclusion"]>} Conclusion
  * @typedef {{kind: "preview", preview: Preview | null} | {kind: "opened", facts: Facts}
- *   | {kind: "standing", standing: Standing, conclusion: Conclusion}
- *   | {kind: "levels", levels: Level[], conclusion: Conclusion}} Progress
+ *   | {kind: "standing", standing: Standing, conclusion: Conclusion, ranking: Ranking}
+ *   | {kind: "levels", levels: Level[], conclusion: Conclusion, ranking: Ranking}} Progress
  * @typedef {(progress: Progress) => void} OnProgress
  * @typedef {Pick<Checks, "load" | "judge" | "stop" | "picture">} Handlers
  */
@@ -69,7 +70,7 @@ export class Checks {
     const levels = question.byLevels ? inPhrases(Playground, () => judging.levels()) : [];
     if (levels.length === 0) return this.#judgeModels(judging, onProgress);
     for (const level of levels) addCycle(judging, level.id, level.verdict);
-    onProgress({ kind: "levels", levels, conclusion: conclusionOf(judging) });
+    onProgress({ kind: "levels", levels, ...summaryOf(judging) });
     return "done";
   }
 
@@ -114,7 +115,7 @@ export class Checks {
         if (standing.model && standing.verdict) addCycle(judging, standing.model, standing.verdict);
         if (standing.verdict || now - toldAt > 100) {
           toldAt = now;
-          onProgress({ kind: "standing", standing, conclusion: conclusionOf(judging) });
+          onProgress({ kind: "standing", standing, ...summaryOf(judging) });
         }
         if (standing.judged === standing.of) return "done";
       }
@@ -125,7 +126,10 @@ export class Checks {
 }
 
 /** @param {Judging} judging */
-const conclusionOf = (judging) => inPhrases(Playground, () => judging.conclusion());
+const summaryOf = (judging) => ({
+  conclusion: inPhrases(Playground, () => judging.conclusion()),
+  ranking: judging.ranking(),
+});
 
 /** @param {Judging} judging @param {string} model @param {Verdict} verdict */
 function addCycle(judging, model, verdict) {

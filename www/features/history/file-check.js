@@ -26,6 +26,8 @@ export class FileCheck {
   verdicts = new Map();
   /** The core's conclusion from the verdicts so far. @type {import("./checker.js").Conclusion | null} */
   conclusion = null;
+  /** @type {import("./checker.js").Ranking | null} */
+  ranking = null;
   /** The levels of isolation, if these are checked in place of the models. @type {import("./checker.js").Level[]} */
   levels = [];
   /** @type {{model: string, picture: import("./checker.js").Picture} | null} */
@@ -60,7 +62,7 @@ export class FileCheck {
   again() {
     Object.assign(this, { why: "", wrongLine: null, facts: null, standing: null, drawn: null, levels: [] });
     this.verdicts = new Map();
-    this.conclusion = null;
+    this.conclusion = this.ranking = null;
     this.#wanted = "";
     this.state = this.text === null ? "wrong" : "running";
     this.changed();
@@ -86,7 +88,7 @@ export class FileCheck {
 
   /** @param {import("./client.js").Answer} answer */
   #hear(answer) {
-    if ("conclusion" in answer) this.conclusion = answer.conclusion;
+    if ("conclusion" in answer) [this.conclusion, this.ranking] = [answer.conclusion, answer.ranking];
     switch (answer.kind) {
       case "opened":
         this.facts = answer.facts;

@@ -16,11 +16,10 @@ const QUESTIONS = ["rule", "level", "idle"];
 const MOODS = { holds: "ok", violated: "bad", inconclusive: "" };
 
 /** @param {FileCheck} check @returns {Judged} */
-export function judgedOf({ facts, levels, verdicts, standing, checker: { models } }) {
+export function judgedOf({ facts, verdicts, ranking }) {
   const question = facts?.models.find((id) => QUESTIONS.includes(id));
   if (question) return { question };
-  if (levels.length > 0) return { all: Verdicts.ofLevels(levels) };
-  return facts && models && standing ? { all: Verdicts.ofModels(models, facts.object, (id) => verdicts.get(id)) } : {};
+  return ranking ? { all: new Verdicts(ranking, (id) => verdicts.get(id)) } : {};
 }
 
 /** @param {App} app @param {FileCheck} check @param {Judged} judged */
@@ -50,7 +49,7 @@ function stateWords(app, { state, text, why, preview }, { all }) {
 }
 
 /** @param {App} app @param {FileCheck} check @param {Judged} judged */
-function verdictWords(app, { facts, verdicts, options, conclusion }, { question, all }) {
+function verdictWords(app, { facts, verdicts, ranking, conclusion }, { question, all }) {
   if (question === "idle") return app.t("consistency.idle");
   const verdict = verdicts.get(question ?? "");
   if (question === "rule" && verdict && facts && conclusion) {
@@ -59,14 +58,8 @@ function verdictWords(app, { facts, verdicts, options, conclusion }, { question,
     if (conclusion.verdict === "violated") return because(app, app.t("history.fails", test), verdict);
     return app.t("history.undecided", { why: reasonWords(app, verdict.why) });
   }
-  const said =
-    all ??
-    new Verdicts(
-      [options.guarantee],
-      () => false,
-      () => verdict,
-    );
-  return said.sentence(app, true) ?? app.t("consistency.nothingYet");
+  const said = all ?? (ranking && new Verdicts(ranking, () => verdict));
+  return said?.sentence(app, true) ?? app.t("consistency.nothingYet");
 }
 
 /** @param {App} app @param {FileCheck} check */

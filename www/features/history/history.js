@@ -122,15 +122,11 @@ class ConsistencyPanel {
   }
 }
 
-/** @param {Record} record @param {Models} all */
-const verdictsOf = (record, all) => Verdicts.ofModels(all, record.shown?.facts?.object, (id) => record.verdict(id));
-
 /** A violated model if there is one, because it has evidence to show; else the strongest. @param {Record} record */
 function defaultModel(record) {
-  const { models } = record.checker;
-  if (!models || (record.state === "running" && !record.shown?.isWhole)) return undefined;
-  const { strongest, weakest } = verdictsOf(record, models);
-  return weakest[0] ?? strongest[0];
+  const { ranking } = record;
+  if (!ranking || (record.state === "running" && !record.shown?.isWhole)) return undefined;
+  return ranking.weakest[0] ?? ranking.strongest[0];
 }
 
 /** @param {App} app @param {Record} record */
@@ -153,9 +149,10 @@ function summary(app, record) {
   if (!models || !record.shown) return line("quiet", "status", app.t("consistency.loading"));
   // While the first check runs, what is known so far would read like the verdict.
   if (state === "running" && record.former.size === 0) return line("verdict-line", "status", app.t("history.checking"));
-  const verdicts = verdictsOf(record, models);
-  if (verdicts.strongest.length + verdicts.weakest.length > 0) return boundaryView(app, verdicts, state === "running");
-  const said = verdicts.sentence(app, false);
+  const verdicts = record.ranking && new Verdicts(record.ranking, (id) => record.verdict(id));
+  if (verdicts && verdicts.strongest.length + verdicts.weakest.length > 0)
+    return boundaryView(app, verdicts, state === "running");
+  const said = verdicts?.sentence(app, false);
   return [
     line("verdict-line", "status", said ?? app.t("consistency.nothingYet")),
     quiet(app.t("consistency.needsEvidence")),

@@ -8,6 +8,7 @@ import { limits } from "./limits.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("./checker.js").Facts} Facts */
+/** @typedef {import("./checker.js").Ranking} Ranking */
 /** @typedef {import("./checker.js").Standing} Standing */
 /** @typedef {import("./checker.js").Verdict} Verdict */
 
@@ -18,7 +19,7 @@ const READ_EVERY_MS = 300;
 /** The most histories that are remembered with their verdicts. */
 const KNOWN_MAX = 40;
 
-/** @typedef {{text: string, facts: Facts | null, verdicts: Map<string, Verdict>, isWhole: boolean}} Known */
+/** @typedef {{text: string, facts: Facts | null, verdicts: Map<string, Verdict>, ranking: Ranking | null, isWhole: boolean}} Known */
 
 /**
  * The verdict with the places that operations have in the run.
@@ -54,6 +55,8 @@ export class Record {
   /** Why nothing can be checked. @type {import("../../i18n/phrase.js").Phrase} */
   why = "";
 
+  /** The ranking that was shown for the history before. @type {Ranking | null} */
+  #formerRanking = null;
   /** @type {Map<string, Known>} */
   #known = new Map();
   /** The newest history while an older one is checked. @type {string | null} */
@@ -99,7 +102,7 @@ export class Record {
   /** Forgets what the run before left. */
   reset() {
     this.former = new Map();
-    this.shown = this.standing = null;
+    this.shown = this.standing = this.#formerRanking = null;
   }
 
   /** @param {string} text */
@@ -129,6 +132,7 @@ export class Record {
   /** @param {Known} known */
   #show(known) {
     if (this.shown) this.former = new Map([...this.former, ...this.shown.verdicts]);
+    this.#formerRanking = this.ranking;
     this.shown = known;
     this.standing = null;
   }
@@ -139,7 +143,7 @@ export class Record {
     this.why = why;
     this.standing = null;
     if (state === "wrong") {
-      this.shown = null;
+      this.shown = this.#formerRanking = null;
       this.former = new Map();
     }
     this.changed();
@@ -148,7 +152,7 @@ export class Record {
   /** @param {string} text */
   #begin(text) {
     /** @type {Known} */
-    const known = { text, facts: null, verdicts: new Map(), isWhole: false };
+    const known = { text, facts: null, verdicts: new Map(), ranking: null, isWhole: false };
     // Operations that were open before the run come first in its history and are none of its own.
     const before = text.match(/^\{"client":"before the run"/gm)?.length ?? 0;
     this.#show(known);
@@ -162,6 +166,7 @@ export class Record {
           break;
         case "standing":
           this.standing = answer.standing;
+          known.ranking = answer.ranking;
           if (answer.standing.model && answer.standing.verdict)
             known.verdicts.set(answer.standing.model, ofRun(answer.standing.verdict, before));
           break;
@@ -190,6 +195,17 @@ export class Record {
     this.#known.set(known.text, known);
     const oldest = this.#known.keys().next().value;
     if (this.#known.size > KNOWN_MAX && oldest !== undefined) this.#known.delete(oldest);
+  }
+
+  /**
+   * While a history that has just grown is checked, its former ranking stands, so that the summary does not flicker.
+   * Only a first violation, which is final, replaces it before the end.
+   * @returns {Ranking | null}
+   */
+  get ranking() {
+    const [present, former] = [this.shown?.ranking ?? null, this.#formerRanking];
+    const isNews = present?.broken && !former?.broken;
+    return this.state === "running" && former && !isNews ? former : present;
   }
 
   /** The status of a model; of a history that has just grown also what was known before. @param {string} model */

@@ -1,4 +1,4 @@
-// The verdicts on one history taken together: which are the strongest and the weakest, and what they say in a sentence.
+// The verdicts on one history as the core has ranked them, and what they say in a sentence.
 
 import { lookUp } from "../../i18n/i18n.js";
 import { reasonWords } from "../../i18n/reasons.js";
@@ -6,65 +6,20 @@ import { reasonWords } from "../../i18n/reasons.js";
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("./checker.js").Verdict} Verdict */
 
-/** The models that people ask about, from the weakest. A sentence names the first that is violated. */
-const FAMILIAR = [
-  ...["read-uncommitted", "read-committed", "snapshot-isolation", "serializable", "strong-session-serializable"],
-  ...["linearizable", "strict-serializable"],
-];
-const OF_TRANSACTIONS = ["strict-serializable", "serializable", "snapshot-isolation", "read-committed"];
 /** A longer reason is left to the evidence. */
 const REASON_MAX = 110;
 /** The most models that a sentence lists. */
 const LISTED_MAX = 2;
 
 export class Verdicts {
-  /**
-   * @param {string[]} ids each before those that it implies
-   * @param {(one: string, other: string) => boolean} implies
-   * @param {(id: string) => Verdict | null | undefined} of
-   */
-  constructor(ids, implies, of) {
+  /** @param {import("./checker.js").Ranking} ranking @param {(id: string) => Verdict | null | undefined} of */
+  constructor({ ids, strongest, weakest, undecided, broken }, of) {
     this.ids = ids;
+    this.strongest = strongest;
+    this.weakest = weakest;
+    this.undecided = undecided;
+    this.broken = broken ?? undefined;
     this.of = of;
-    const [holding, violated] = [this.withState("holds"), this.withState("violated")];
-    this.strongest = holding.filter((id) => !holding.some((other) => implies(other, id)));
-    this.weakest = violated.filter((id) => !violated.some((other) => implies(id, other)));
-    const isDecided = (/** @type {string} */ id) =>
-      holding.some((other) => other === id || implies(other, id)) ||
-      violated.some((other) => other === id || implies(id, other));
-    /** The models that no verdict settles. Of those that do not apply, only the strongest of all is listed. */
-    this.undecided = ids.filter((id) => !isDecided(id) && (of(id)?.state !== "not-applicable" || id === ids[0]));
-    /** The violated model that the sentence is about. @type {string | undefined} */
-    this.broken = FAMILIAR.find((id) => violated.includes(id)) ?? this.weakest[0];
-  }
-
-  /**
-   * Those on the consistency models. Without transactions, the models of transactions would only repeat others.
-   * @param {import("./checker.js").Models} models @param {string | undefined} object @param {Verdicts["of"]} of
-   */
-  static ofModels({ models, implications }, object, of) {
-    /** @type {(one: string, other: string) => boolean} */
-    const implies = (one, other) =>
-      implications.some(([from, to]) => from === one && (to === other || implies(to, other)));
-    const hasTransactions =
-      object === "bank" || (object === "store" && of("read-committed")?.state !== "not-applicable");
-    const ids = models.map(({ id }) => id).filter((id) => hasTransactions || !OF_TRANSACTIONS.includes(id));
-    const above = (/** @type {string} */ id) => ids.filter((other) => implies(other, id)).length;
-    return new Verdicts(
-      [...ids].sort((one, other) => above(one) - above(other)),
-      implies,
-      of,
-    );
-  }
-
-  /** @param {import("./checker.js").Level[]} levels */
-  static ofLevels(levels) {
-    const byId = new Map(levels.map((level) => [level.id, level]));
-    const ids = [...byId.keys()];
-    // Of two levels that imply each other, the first stands for both.
-    const implies = (/** @type {string} */ one, /** @type {string} */ other) =>
-      Boolean(byId.get(one)?.implies.includes(other)) && ids.indexOf(one) < ids.indexOf(other);
-    return new Verdicts(ids, implies, (id) => byId.get(id)?.verdict);
   }
 
   /** @param {string} state `open` for those without a verdict */

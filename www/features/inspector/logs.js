@@ -68,7 +68,10 @@ export function allLogs(app) {
   if (last === 0) return null;
   const first = Math.max(1, last - COLUMNS + 1);
   const indices = Array.from({ length: last - first + 1 }, (_, column) => first + column);
-  const title = app.t("inspector.allLogs", { title: logs.find(Boolean)?.title ?? "", period: app.run.descriptor.period });
+  const title = app.t("inspector.allLogs", {
+    title: logs.find(Boolean)?.title ?? "",
+    period: app.run.descriptor.period,
+  });
   const entry = (/** @type {LogCell | undefined} */ cell) =>
     cell
       ? html`

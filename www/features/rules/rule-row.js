@@ -6,7 +6,7 @@ import { button, details, icon, joined, link, quiet } from "../../ui/components.
 import { html } from "../../ui/html.js";
 
 /** @typedef {import("../../run/app.js").App} App */
-/** @typedef {import("../../core/types.js").Sheet["rules"][number]} Rule */
+/** @typedef {import("../../core/types.js").Descriptor["rules"][number]} Rule */
 /** @typedef {{rule: string, count: number, at: number[]}} Missed the steps at which a rule would have applied */
 /** @typedef {{on: boolean, offAt: number[]}} RuleState */
 
@@ -14,7 +14,7 @@ import { html } from "../../ui/html.js";
 const NODES_MAX = 9;
 
 /** @param {App} app @param {string[]} ids */
-export const namesOf = (app, ids) => ids.map((id) => plain(id, app.run.sheet)).join(app.t("page.and"));
+export const namesOf = (app, ids) => ids.map((id) => plain(id, app.run.descriptor)).join(app.t("page.and"));
 
 /** @param {App} app @param {unknown} words @param {number} index */
 export const stepLink = (app, words, index) => link(words, () => app.playback.seek(app.run.frame.cursor.branch, index));
@@ -40,7 +40,7 @@ export function ruleRow(app, rule, missed) {
       </button>
       <div class="rule-body">
         <b class="rule-name">${namesOf(app, [id])}</b>
-        ${app.run.sheet.names?.[id] && html`<code class="soft">${id}</code>`}
+        ${app.run.descriptor.names?.[id] && html`<code class="soft">${id}</code>`}
         ${isApplied && tag("lit", app.t("rules.applied"))}
         ${isMissed && tag("missed", app.t("rules.missed"))}
         ${!on && tag("off", app.t("rules.isOff"))}
@@ -67,8 +67,8 @@ function missedSteps(app, { count, at }) {
 /** @param {App} app @param {Rule} rule @param {RuleState} state */
 function ruleDetails(app, rule, state) {
   const { id, source, protects } = rule;
-  const { sheet, frame } = app.run;
-  const textOf = (/** @type {string} */ invariant) => sheet.invariants.find((one) => one.id === invariant)?.text;
+  const { descriptor, frame } = app.run;
+  const textOf = (/** @type {string} */ invariant) => descriptor.invariants.find((one) => one.id === invariant)?.text;
   return details(
     [source, protects.length > 0 && html`<span> · ${app.t("rules.protects", { what: namesOf(app, protects) })}</span>`],
     html`

@@ -39,7 +39,7 @@ class RulesPanel {
     const { run } = this.app;
     const invariants = invariantsOf(this.app);
     const off = rulesOff(run).map(({ id }) => id);
-    const key = [run.sheet.id, off, invariants.filter(({ violated }) => violated).map(({ id }) => id)].join(" ");
+    const key = [run.descriptor.id, off, invariants.filter(({ violated }) => violated).map(({ id }) => id)].join(" ");
     this.#last = { key, off, isNew: key !== this.#last.key };
     if (!this.#leading) this.host.scrollTop = 0;
     this.#leading ??= off;
@@ -61,17 +61,17 @@ class RulesPanel {
   /** @param {string[]} leading @param {Invariant[]} invariants */
   #view(leading, invariants) {
     const { app } = this;
-    const { sheet } = app.run;
-    const first = leading.flatMap((id) => sheet.rules.filter((rule) => rule.id === id));
+    const { descriptor } = app.run;
+    const first = leading.flatMap((id) => descriptor.rules.filter((rule) => rule.id === id));
     // A rule is listed under the first invariant that it protects.
     const rulesOf = (/** @type {string | undefined} */ invariant) =>
-      sheet.rules.filter(({ id, protects }) => protects[0] === invariant && !leading.includes(id));
+      descriptor.rules.filter(({ id, protects }) => protects[0] === invariant && !leading.includes(id));
     const section = (/** @type {Invariant} */ invariant) => this.#section(invariant, rulesOf(invariant.id));
     const others = rulesOf(undefined);
     const look = "edge with-icon";
     return html`
       <div class="panel rules">
-        ${heading(app.t("rules.heading", { title: sheet.title }), offWords(app))}
+        ${heading(app.t("rules.heading", { title: descriptor.title }), offWords(app))}
         ${limitWarnings(app)}
         ${first.length > 0 && [this.#list(first), html`<p class="quiet rules-rest">${app.t("rules.rest")}</p>`]}
         ${repeat(invariants, ({ id }) => id, section)}
@@ -86,8 +86,8 @@ class RulesPanel {
   /** @param {Invariant} invariant @param {Rule[]} rules */
   #section({ id, text, violated }, rules) {
     const { app } = this;
-    const { sheet } = app.run;
-    const elsewhere = sheet.rules.filter((rule) => rule.protects.includes(id) && !rules.includes(rule));
+    const { descriptor } = app.run;
+    const elsewhere = descriptor.rules.filter((rule) => rule.protects.includes(id) && !rules.includes(rule));
     const also = namesOf(
       app,
       elsewhere.map((rule) => rule.id),
@@ -96,7 +96,7 @@ class RulesPanel {
       violated &&
       stepLink(app, app.t("checks.violated", { index: violated.index, ms: formatMs(violated.atMs) }), violated.index);
     return html`
-      <details class="guarantee${violated ? " bad" : ""}" .open=${this.#unfold(violated || id === sheet.invariants[0].id, rules)}>
+      <details class="guarantee${violated ? " bad" : ""}" .open=${this.#unfold(violated || id === descriptor.invariants[0].id, rules)}>
         <summary>
           ${icon(violated ? "cross" : "check", 15)}
           <span>${text}<span class="unseen">${app.t(violated ? "timeline.violated" : "checks.holds")}</span></span>

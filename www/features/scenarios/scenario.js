@@ -124,7 +124,7 @@ class ScenarioPanel {
           ${this.#error && whyOf(app, this.#error.thrown)}
         </div>
         ${this.#editorHost}
-        <div>${guard([app.language, app.run.sheet], () => reference(app))}</div>
+        <div>${guard([app.language, app.run.descriptor], () => reference(app))}</div>
       </div>`;
     render(view, this.host);
   }

@@ -76,11 +76,11 @@ function otherKinds(dialog) {
 function draftFields(dialog) {
   const { app, chosen, draft, subjects } = dialog;
   const about = chosen ? app.words(chosen.about) : app.t(draft.origin.start ? "new.own.about" : "new.own.present");
-  const rulesOff = draft.rulesOff.map((id) => plain(id, draft.sheet)).join(app.t("page.and"));
+  const rulesOff = draft.rulesOff.map((id) => plain(id, draft.descriptor)).join(app.t("page.and"));
   return html`
     <div class="new-fields">
       <p id="new-about">${about}</p>
-      ${field(app, "nodes", counter(dialog, "nodes", ...draft.sheet.nodes_range), dialog.meaning)}
+      ${field(app, "nodes", counter(dialog, "nodes", ...draft.descriptor.nodes_range), dialog.meaning)}
       ${field(app, "clients", counter(dialog, "clients", 0, Infinity))}
       ${selectField(app, "asks", draft.workload, draft.workloads(), (workload) => dialog.change({ workload }))}
       ${selectField(app, "network", draft.network, draft.networks(), (network) => dialog.change({ network }))}
@@ -94,7 +94,7 @@ function draftFields(dialog) {
           @change=${withValue((_, { checked }) => dialog.change({ keepsOff: checked }))}>
         <span>${app.t("new.without", { names: rulesOff })}</span>
       </label>
-      ${details(app.t("new.settings", { title: draft.sheet.title }), settings(dialog))}
+      ${details(app.t("new.settings", { title: draft.descriptor.title }), settings(dialog))}
     </div>`;
 }
 
@@ -147,8 +147,8 @@ function selectField(app, name, value, choices, commit) {
 function settings(dialog) {
   const { app, draft } = dialog;
   const steps = { less: app.t("new.less"), more: app.t("new.more") };
-  const fields = draft.sheet.settings.map((setting) =>
-    protocolField(steps, draft.sheet, setting, {
+  const fields = draft.descriptor.settings.map((setting) =>
+    protocolField(steps, draft.descriptor, setting, {
       id: `new-setting-${setting.id}`,
       value: draft.settings[setting.id] ?? "",
       commit: (value) => dialog.change({ settings: { ...dialog.draft.settings, [setting.id]: value } }),

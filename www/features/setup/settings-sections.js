@@ -6,7 +6,7 @@ import { html } from "../../ui/html.js";
 import { choiceField, numberField, protocolField, seedField, switchField, textField } from "./setting-fields.js";
 
 /** @import { App } from "../../run/app.js" */
-/** @import { Setup } from "../../../src/page/types.js" */
+/** @import { Setup } from "../../../crates/web/types/types.js" */
 /**
  * @typedef {{id: string, value: string, commit: (entered: string) => void}} FieldState
  * @typedef {(id: string, field: string, value: string | number) => FieldState} Bind gives the state of a field, by the
@@ -20,7 +20,7 @@ export function settingsSections(app, bind) {
   const setup = app.run.playground.setup();
   return html`
     <div>
-      ${heading(app.t("settings.protocol", { title: app.run.sheet.title }))}${protocolFields(app, bind)}
+      ${heading(app.t("settings.protocol", { title: app.run.descriptor.title }))}${protocolFields(app, bind)}
       ${heading(app.t("settings.clientsAsk"))}${workloadFields(app, bind, setup)}
       ${heading(app.t("settings.cluster"))}${clusterFields(app, bind)}
       ${heading(app.t("settings.network"))}${networkFields(app, bind, setup)}
@@ -38,11 +38,16 @@ const duration = (app, state, words) => numberField(steps(app), { ...state, ...w
 
 /** @param {App} app @param {Bind} bind */
 function protocolFields(app, bind) {
-  const { sheet, about } = app.run;
-  if (sheet.settings.length === 0) return quiet(app.t("settings.none"));
-  return sheet.settings.map((setting) => {
+  const { descriptor, about } = app.run;
+  if (descriptor.settings.length === 0) return quiet(app.t("settings.none"));
+  return descriptor.settings.map((setting) => {
     const value = about.settings.find(({ id }) => id === setting.id)?.value ?? "";
-    return protocolField(steps(app), sheet, setting, bind(`setting-${setting.id}`, `setting.${setting.id}`, value));
+    return protocolField(
+      steps(app),
+      descriptor,
+      setting,
+      bind(`setting-${setting.id}`, `setting.${setting.id}`, value),
+    );
   });
 }
 
@@ -60,7 +65,7 @@ function workloadFields(app, bind, { workload, restLow, restHigh }) {
 
 /** @param {App} app @param {Bind} bind */
 function clusterFields(app, bind) {
-  const [low, high] = app.run.sheet.nodes_range;
+  const [low, high] = app.run.descriptor.nodes_range;
   const field = (/** @type {"nodes" | "clients" | "seed"} */ name) => ({
     ...labelled(app, name),
     ...bind(`start-${name}`, name, app.run.about[name]),

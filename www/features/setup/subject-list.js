@@ -60,6 +60,6 @@ export class SubjectList {
 function openModule({ run }) {
   const id = referenceIn(run.recoveryText);
   const untranslated = (/** @type {string} */ text) => ({ en: text, zh: text });
-  const [name, about] = [nameOf(id), run.sheet.source].map(untranslated);
+  const [name, about] = [nameOf(id), run.descriptor.source].map(untranslated);
   return id ? [{ id, protocol: run.about.protocol, name, about }] : [];
 }

@@ -35,7 +35,7 @@ export const pngOf = (scene, theme, pixelsWide = 2 * scene.width) =>
 export const reportNotMade = (app, error) => app.toast(app.t("share.notMade", { why: whyOf(app, error) }), "bad");
 
 /** The name of the run's files, without an ending. @param {App} app */
-export const baseName = ({ run }) => fileName(run.about.title.en ?? "", run.sheet.id.replaceAll("_", "-"));
+export const baseName = ({ run }) => fileName(run.about.title.en ?? "", run.descriptor.id.replaceAll("_", "-"));
 
 /** @param {App} app @param {string} file @param {Blob} content */
 export function saveExport(app, file, content, remark = "") {

@@ -1,6 +1,7 @@
 // The page's address. It opens what the address names, and follows the run: a short name for a built-in scenario, a
 // link otherwise. So a reload, the browser's back button and a copied address all lead to the run.
 
+import { taskMarks } from "../../../pkg/consensus_playground.js";
 import { repairAddress } from "../../core/address.js";
 import { fetchAhead, fetchMore, fetchPart } from "../../core/engine.js";
 import { isCoreError } from "../../core/errors.js";
@@ -197,7 +198,7 @@ export function followAddress(app, overlays, onError, hasShownGallery) {
     const property = new URLSearchParams(location.search).get("why");
     if (property !== null) overlays.open(() => app.emit("why", { property }));
     // The link of a task is about its source.
-    const showTask = () => /\n#: (task|checksum) /.test(run.recoveryText) && app.panels.show("protocol");
+    const showTask = () => taskMarks(run.playground.program() ?? "").isTask && app.panels.show("protocol");
     if (run.frame?.figure.hasSource && !run.scenarioId) fetchMore().then(showTask, () => {});
   };
   // A link that is pasted into the address bar fires both.

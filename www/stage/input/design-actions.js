@@ -4,7 +4,7 @@ import { plain } from "../../core/names.js";
 import { activeBeside, fill, h } from "../../lib/dom.js";
 import { offerInitialChoice } from "./choices.js";
 
-/** @import { DesignView } from "../../../src/page/types.js" */
+/** @import { DesignView } from "../../../crates/web/types/types.js" */
 /** @import { StageControls } from "./controls.js" */
 
 /** Replaces the buttons. The focus stays on the same action if that is still possible. @param {StageControls} controls @param {HTMLElement} row @param {DesignView} design */
@@ -49,9 +49,9 @@ function nodeGroup(controls, { actions, roles, initial }, node) {
   const commands = actions
     .filter(([at]) => at === node)
     .map(([, command]) => {
-      const declared = run.sheet.commands[command];
+      const declared = run.descriptor.commands[command];
       const act = () => run.act({ type: "command", node, command, argument: node });
-      return button(command, plain(declared.name, run.sheet), declared.text, act);
+      return button(command, plain(declared.name, run.descriptor), declared.text, act);
     });
   const own = [...choices, ...commands];
   const role = !run.frame.figure.names[node] && app.translated(roles[node]);

@@ -8,7 +8,7 @@ import { offerChoice } from "./choices.js";
 import { showActions } from "./design-actions.js";
 import { addTextFields } from "./text-fields.js";
 
-/** @import { DesignView, Lasso } from "../../../src/page/types.js" */
+/** @import { DesignView, Lasso } from "../../../crates/web/types/types.js" */
 /** @import { StageControls } from "./controls.js" */
 
 /** The height in pixels of each step of a loop on a phone, and the most steps that a figure shows together. */
@@ -86,7 +86,7 @@ class DesignBar {
   /** @param {Lasso | null} lasso */
   #show(lasso) {
     const { app, stage } = this.controls;
-    const { playground, frame, sheet } = app.run;
+    const { playground, frame, descriptor } = app.run;
     const [loop, actions, output] = [this.#loop, this.#actions, this.#output];
     const design = playground.design();
     const isLooping = lasso !== null && frame.cursor.index >= lasso.start;
@@ -95,13 +95,13 @@ class DesignBar {
     loop.hidden = !lasso;
     const forms = frame.figure?.commands ?? [];
     // Without actions or clients, only a command starts a run.
-    if (!forms.includes("action") && sheet.operations.length === 0) design.actions = plainCommands(frame);
+    if (!forms.includes("action") && descriptor.operations.length === 0) design.actions = plainCommands(frame);
     actions.hidden = stage.watched || !(forms.includes("action") || design.actions.length + design.initial.length > 0);
     output.hidden = !this.#seen.hasOutput;
     if (lasso) this.#whenChanged(loop, lasso, () => showLoop(app, loop, lasso));
     loop.classList.toggle("is-looping", isLooping);
     actions.classList.toggle("invites", !frame.next && frame.messages.length === 0);
-    const offered = [design.actions, design.initial, design.roles, sheet.commands];
+    const offered = [design.actions, design.initial, design.roles, descriptor.commands];
     this.#whenChanged(actions, offered, () => showActions(this.controls, actions, design));
     this.#whenChanged(output, design, () => showOutput(app, output, design));
     this.#follow(lasso);

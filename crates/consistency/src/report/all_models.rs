@@ -10,6 +10,7 @@ use super::anomaly::{AnomalyView, anomaly};
 use super::cycle::CycleView;
 use super::overview::{Overview, overview};
 use super::picture::{PictureView, picture};
+use super::ranking::Ranking;
 use super::views::{Facts, LevelView, OrderView, Standing, Told, VerdictView};
 use crate::checker::options::{Options, unknown};
 use crate::checker::question::Question;
@@ -26,6 +27,10 @@ const INDICES_MAX: usize = 20_000;
 const CULPRITS_MAX: usize = 200;
 /// The maximum length of an operation's description, in characters.
 const TEXT_MAX: usize = 160;
+
+/// The models that would only repeat others in a history without transactions.
+const OF_TRANSACTIONS: [&str; 4] =
+    ["strict-serializable", "serializable", "snapshot-isolation", "read-committed"];
 
 /// A resumable check of one history against a list of models.
 pub struct Judging {
@@ -191,17 +196,44 @@ impl Judging {
         for (level, Answered { verdict, finding, further }) in levels {
             let anomaly = further.or(finding).map(|found| anomaly(&self.file.recorded, &found));
             self.anomalies.extend(anomaly.clone().map(|it| (level.name(), it)));
-            let weaker = Isolation::all().filter(|other| *other != level && level.implies(*other));
             let view = VerdictView {
                 anomaly,
                 orders: Vec::new(),
                 ..self.view_with_remarks(&verdict, None)
             };
-            let implies = weaker.map(Isolation::name).collect();
-            views.push(LevelView { id: level.name(), implies, verdict: view });
+            views.push(LevelView { id: level.name(), verdict: view });
             self.levels.push((level.name(), verdict));
         }
         views
+    }
+
+    /// Ranks the verdicts so far: those on the isolation levels if they were checked, and otherwise those on
+    /// the models, or on the one level that the options name.
+    pub fn ranking(&self) -> Ranking {
+        if let Some(Question::Level(level)) = self.question {
+            return Ranking::of(&[(&level.name(), self.verdicts.first())], &|_, _| false);
+        }
+        if !self.levels.is_empty() {
+            let levels = Vec::from_iter(self.levels.iter().map(|(name, it)| (&**name, Some(it))));
+            let level = |index: usize| Isolation::of(levels[index].0);
+            let implies = |one, other| {
+                level(one).zip(level(other)).is_some_and(|(one, other)| one.implies(other))
+            };
+            return Ranking::of(&levels, &implies);
+        }
+        let has_transactions = match named(&self.file.recorded).1 {
+            "store" => !matches!(self.verdict("read-committed"), Some(Verdict::NotApplicable(_))),
+            object => object == "bank",
+        };
+        let mut models = self.models.clone();
+        models.retain(|model| has_transactions || !OF_TRANSACTIONS.contains(&model.info().id));
+        let ranked = models.clone();
+        let stronger =
+            |model: &Model| ranked.iter().filter(|other| other.implies(*model)).count() as u64;
+        stdx::compact_sort::by_number(&mut models, stronger);
+        let ids = models.iter().map(|model| model.info().id);
+        let verdicts = Vec::from_iter(ids.map(|id| (id, self.verdict(id))));
+        Ranking::of(&verdicts, &|one, other| models[one].implies(models[other]))
     }
 
     /// The overall conclusion so far. It is a pass only if all checked models and levels hold, directly

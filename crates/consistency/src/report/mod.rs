@@ -10,6 +10,7 @@ mod layout;
 mod markup;
 mod overview;
 mod picture;
+mod ranking;
 mod summary;
 mod views;
 
@@ -20,6 +21,7 @@ pub use layout::{Bar, Layout, layout};
 pub use markup::escaped;
 pub use overview::Overview;
 pub use picture::{DRAWN_MAX, DrawnBar, Left, PictureView, shown};
+pub use ranking::Ranking;
 pub use summary::{JudgedFile, judged};
 pub use views::{
     Facts, LevelView, ModelView, Models, OrderView, Standing, Told, VerdictView, models,

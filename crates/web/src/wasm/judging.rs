@@ -113,6 +113,12 @@ impl Judging {
         plain(&self.judging.levels())
     }
 
+    /// The strongest models or isolation levels that hold so far, and the weakest that are violated.
+    #[wasm_bindgen(unchecked_return_type = "Ranking")]
+    pub fn ranking(&self) -> Result<JsValue, JsValue> {
+        plain(&self.judging.ranking())
+    }
+
     /// The conclusion so far, as the field `conclusion` of the command line's JSON.
     #[wasm_bindgen(unchecked_return_type = "Conclusion")]
     pub fn conclusion(&self) -> Result<JsValue, JsValue> {

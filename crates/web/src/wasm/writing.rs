@@ -4,6 +4,7 @@ use wasm_bindgen::prelude::*;
 
 use super::{Playground, plain, thrown};
 use crate::session::{self, SessionError};
+use consensus_playground::course::assignment::TaskMarks;
 use consensus_playground::model::ids::NodeId;
 use consensus_playground::world::Refusal;
 
@@ -15,6 +16,12 @@ use consensus_playground::world::Refusal;
 #[wasm_bindgen(js_name = protocolText, unchecked_return_type = "ProtocolText")]
 pub fn protocol_text(source: &str) -> Result<JsValue, JsValue> {
     plain(&unless_missing(session::protocol_text(source))?)
+}
+
+/// Tells whether source code is a task, and where its gaps are.
+#[wasm_bindgen(js_name = taskMarks, unchecked_return_type = "TaskMarks")]
+pub fn task_marks(source: &str) -> Result<JsValue, JsValue> {
+    plain(&TaskMarks::of(source))
 }
 
 /// All diagnostics for a protocol's source code, each with its line.

@@ -392,7 +392,7 @@ mod tests {
     #[test]
     fn a_checkout_is_found_from_a_folder_in_it() {
         let checkout = Path::new(env!("CARGO_MANIFEST_DIR"));
-        assert_eq!(checkout_around(&checkout.join("src/cli")).as_deref(), Some(checkout));
+        assert_eq!(checkout_around(&checkout.join("src/bin")).as_deref(), Some(checkout));
         assert_eq!(checkout_around(checkout.parent().unwrap()), None);
     }
 
