@@ -1,4 +1,5 @@
-// Writes pkg/THIRD-PARTY-LICENSES.txt: `node xtask/licences.mjs`. The file is committed, so that a build needs no cargo-about.
+// Writes pkg/THIRD-PARTY-LICENSES.txt: `node xtask/licences.mjs`.
+// The file is committed, so that a build needs no cargo-about.
 
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";

@@ -2,6 +2,7 @@
 //! below embed/ what other people's pages load.
 
 pub mod compile;
+mod crates;
 pub mod freshness;
 mod stamp;
 
@@ -42,7 +43,7 @@ pub const LICENCES: &str = "THIRD-PARTY-LICENSES.txt";
 const LISTS: [&str; 5] =
     ["thumbnails.json", "lessons.json", "questions.json", "search.json", "endings.json"];
 
-/// True for the sources that make pkg/ and pkg/subjects/ crates. No build writes them, and no site has them.
+/// True for the files that make pkg/ and pkg/subjects/ crates. No site has them.
 pub fn is_crate_file(name: &str) -> bool {
     let name = name.strip_prefix(&format!("{FETCHED}/")).unwrap_or(name);
     ["Cargo.toml", "LICENSE-APACHE", "LICENSE-MIT", "README.md", "lib.rs"].contains(&name)
@@ -70,8 +71,15 @@ pub fn build_page(project: &Project, out: &Path) -> Result<()> {
 
 /// Writes the files that derive from content/ alone, which is all that `serve --sources` needs.
 pub fn write_subjects(project: &Project) -> Result<()> {
-    write_changed(project, &Subjects::read(&project.shell)?.lists(&project.shell)?, &project.root)?;
+    write_changed(project, &for_cargo(project)?, &project.root)?;
     write_changed(project, &plain(project)?, &project.root.join("pkg"))
+}
+
+/// The generated files that Cargo compiles, by their paths in the checkout.
+fn for_cargo(project: &Project) -> Result<Files> {
+    let mut files = Subjects::read(&project.shell)?.lists(&project.shell)?;
+    files.extend(crates::files(project)?);
+    Ok(files)
 }
 
 fn make_page(project: &Project) -> Result<Files> {

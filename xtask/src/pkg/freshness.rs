@@ -7,10 +7,9 @@ use anyhow::{Result, ensure};
 use hmac_sha256::Hash;
 use std::collections::BTreeSet;
 
-use super::{Files, compile, is_compiled, make, make_page, read};
+use super::{Files, compile, for_cargo, is_compiled, make, make_page, read};
 use crate::modules;
 use crate::project::Project;
-use crate::subjects::Subjects;
 
 /// The file in pkg/ with the checksum.
 pub const CHECKSUM: &str = "checksum.txt";
@@ -40,7 +39,7 @@ const INLINE_TESTS: &str = "\n#[cfg(test)]\nmod tests {";
 
 /// Derives the lists of subjects and bundles the page again, and compares the checksum of the compiled files.
 pub fn check(project: &Project) -> Result<()> {
-    let mut lists = Subjects::read(&project.shell)?.lists(&project.shell)?;
+    let mut lists = for_cargo(project)?;
     lists
         .retain(|path, fresh| !project.shell.read_binary_file(path).is_ok_and(|old| old == *fresh));
     ensure!(lists.is_empty(), "outdated: {}", Vec::from_iter(lists.into_keys()).join(", "));
