@@ -30,8 +30,8 @@
 //! # Ok::<(), api::Error>(())
 //! ```
 
-// The layers, from the lowest. Each imports only those before it, which tests/lints/layers.rs checks. They are
-// public for the command line and crates/web, and hidden because any version may change them.
+// The layers, from the lowest. Each imports only those before it, which tests/lints/layers.rs checks. They
+// are public for the command line and crates/web, and hidden because any version may change them.
 #[doc(hidden)]
 pub mod lazy_modules;
 

@@ -4,11 +4,11 @@
 //! question calls right, or the goal that an exercise sets is no longer so. And no author should have to
 //! be believed.
 //!
-//! **Method.** A chapter is a text (`content/course/*.txt`, read by [`parse()`]). A lesson is a shipped scenario and
-//! sentences, each bound to a moment of its run, counted in actions; what a sentence claims stands beside
-//! it in the words of a scenario's `expect`. A question asks for a prediction: each of its choices carries
-//! a condition, and right is the one whose condition holds when the run has got there, so no key is
-//! written down that could be wrong. A challenge is a scenario to begin from, a goal in the explorer's
+//! **Method.** A chapter is a text (`content/course/*.txt`, read by [`parse()`]). A lesson is a shipped
+//! scenario and sentences, each bound to a moment of its run, counted in actions; what a sentence claims
+//! stands beside it in the words of a scenario's `expect`. A question asks for a prediction: each of its
+//! choices carries a condition, and right is the one whose condition holds when the run has got there, so no
+//! key is written down that could be wrong. A challenge is a scenario to begin from, a goal in the explorer's
 //! words ([`crate::explore::Goal`]) and a stored run that reaches it. `verify` replays all of it.
 //!
 //! **Left out.** Who has done what: the page keeps that. Anything a protocol would have to be known for.

@@ -66,7 +66,8 @@ pub fn judge_is_ready() -> Result<(), &'static str> {
 
 /// From now on it is. The only place of the page's core that knows the judge's code.
 pub fn set_judge() {
-    JUDGE.get_or_init(|| &Judge { verdict: judged, lack });
+    // Without `black_box`, the optimiser would call the checker directly, and every part would contain it.
+    JUDGE.get_or_init(|| std::hint::black_box(&Judge { verdict: judged, lack }));
 }
 
 fn judge_of_runs() -> Option<&'static Judge> {

@@ -7,10 +7,6 @@ use super::picture::Cell;
 
 /// A schedule with the words of its figure.
 #[derive(Clone, Debug, Default)]
-#[cfg_attr(
-    not(any(test, target_arch = "wasm32")),
-    expect(dead_code, reason = "only the page draws")
-)]
 pub struct Schedule {
     pub steps: Vec<ScheduleStep>,
     /// What each transaction is for, from T1 on.
@@ -32,10 +28,6 @@ pub struct LevelName {
 
 /// A run that provokes an anomaly.
 #[derive(Clone, Debug)]
-#[cfg_attr(
-    not(any(test, target_arch = "wasm32")),
-    expect(dead_code, reason = "only the page runs these tests")
-)]
 pub struct AnomalyTest {
     /// Hermitage's abbreviation, such as `G1a`.
     pub anomaly: Phrase,

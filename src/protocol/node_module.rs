@@ -15,7 +15,6 @@ pub trait NodeModule: Send + Sync {
     /// Loads another module, which scenarios can name from then on.
     fn add_other(&self, file: &[u8]) -> Result<Definition, Phrase>;
     /// The module's names and the values shown so far, starting at index `known`. The list only grows.
-    #[cfg_attr(not(target_arch = "wasm32"), expect(dead_code, reason = "only a page translates"))]
     fn words(&self, known: usize) -> Vec<String>;
 }
 

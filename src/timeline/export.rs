@@ -31,8 +31,9 @@ impl Timeline {
         scenario
     }
 
-    /// The share link of `scenario`, which must unfold to this run up to `moment`. The link records the run, so
-    /// that a later version can tell whether it replays the same; `work` limits the replay for that record.
+    /// The share link of `scenario`, which must unfold to this run up to `moment`. The link records the run,
+    /// so that a later version can tell whether it replays the same; `work` limits the replay for that
+    /// record.
     ///
     /// # Errors
     /// The run is longer than a link may be.

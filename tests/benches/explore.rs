@@ -1,6 +1,6 @@
 //! The explorer's speed: states a second, bytes a state, and how both compare with the crate
-//! `stateright` on the same worlds. `tests/benches/explore.mjs` asks this very program for its texts and, turn by
-//! turn with its own rounds, for the native times.
+//! `stateright` on the same worlds. `tests/benches/explore.mjs` asks this very program for its texts and,
+//! turn by turn with its own rounds, for the native times.
 //!
 //! - `names` lists the spaces;
 //! - `text NAME` and `request NAME` print what is explored;

@@ -161,7 +161,6 @@ function installTracker(shortTimerMs) {
     globalThis.Worker = class extends Worker {
       /** The requests without an answer, each with the function that ends it. */
       #requests = new Map();
-      #sent = [];
 
       constructor(...values) {
         super(...values);
@@ -175,9 +174,7 @@ function installTracker(shortTimerMs) {
       postMessage(message, ...rest) {
         // A paused search answers when it goes on.
         if (message.kind === "pause") this.#end(() => true);
-        if (probe.workers.isRequest(message, this.#sent))
-          this.#requests.set(message, begin(`a worker's ${message.kind}`));
-        this.#sent.push(message);
+        if (probe.workers.isRequest(message)) this.#requests.set(message, begin(`a worker's ${message.kind}`));
         super.postMessage(message, ...rest);
       }
 

@@ -422,6 +422,8 @@ def eventually_always_quiet(everyone):
 test("a violation in the first state offers no escape", async () => {
   const { page, calm } = await visit("?lang=en");
   await openText(page, "protocol written\nnodes 1\nprogram\ndef always_true(everyone):\n    return False\n");
+  // The header has such a button too, until the card appears.
+  await idle(page);
   await press(page, "Why did it break?");
   await reaches(page, "done");
   await answer(page, "is violated at step 0");

@@ -1,4 +1,5 @@
-//! Builds the nodes of crates/modules/ for pkg/modules/. They come first, because the core embeds one of them.
+//! Builds the nodes of crates/modules/ for pkg/modules/. They come first, because the core embeds one of
+//! them.
 
 use anyhow::{Result, ensure};
 use std::path::PathBuf;

@@ -33,7 +33,8 @@ fn licences(project: &Project) -> Result<()> {
         workflow.lines().filter_map(|line| line.split_once(", target: ")?.1.strip_suffix(" }"));
     let targets = systems.chain([WASM]).map(|target| format!("--target={target}"));
     let modules = modules::packages();
-    let tree = cmd!(shell, "cargo tree --locked -p consensus-playground -p consensus-playground-web {modules...} {targets...}")
+    let ours = ["--package=consensus-playground", "--package=consensus-playground-web"];
+    let tree = cmd!(shell, "cargo tree --locked {ours...} {modules...} {targets...}")
         .args(["--edges=normal,no-proc-macro", "--prefix=none"])
         .read()?;
     let listed = shell.read_file(format!("pkg/{LICENCES}"))?;

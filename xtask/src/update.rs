@@ -121,7 +121,10 @@ fn page(project: &Project) -> Result<()> {
     println!("Rust has changed: building the WebAssembly modules, which takes minutes.");
     // The library embeds a node module, and the WebAssembly embeds the types.
     pkg::build_modules(project, &out)?;
-    rewrite(cmd!(project.shell, "cargo test {PACKAGES...} --lib types::"))?;
+    // Unoptimised, and without the other tests: the page waits for this.
+    let types =
+        ["--package=consensus-playground-web", "--package=consensus-playground-consistency"];
+    rewrite(cmd!(project.shell, "cargo test {types...} --locked --profile dev --lib types::"))?;
     pkg::build(project, &out)
 }
 

@@ -205,10 +205,6 @@ export type LevelView = {
  */
 id: string,
 /**
- * The names of the weaker levels that this level implies.
- */
-implies: Array<string>,
-/**
  * The verdict on this level, with its list of orders left empty.
  */
 verdict: VerdictView,
@@ -324,6 +320,32 @@ bars: Array<DrawnBar>,
  * The operations that are not drawn.
  */
 left: Left,
+};
+
+/**
+ * The verdicts on several consistency models or isolation levels, taken together. Each is named by its id.
+ */
+export type Ranking = {
+/**
+ * The models that were ranked, each before those that it implies.
+ */
+ids: Array<string>,
+/**
+ * The models that hold, without those that another of them implies.
+ */
+strongest: Array<string>,
+/**
+ * The violated models, without those that imply another of them.
+ */
+weakest: Array<string>,
+/**
+ * The models that no verdict settles. Of those that do not apply, only the first of `ids` is listed.
+ */
+undecided: Array<string>,
+/**
+ * The violated model that a summary should name, if any is violated.
+ */
+broken: string | null,
 };
 
 /**

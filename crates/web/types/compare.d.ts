@@ -1,60 +1,63 @@
 // Written from the Rust types by their tests; do not edit.
 
 /**
- * A replica holds a value for a while.
+ * An interval in which a replica holds one value. `value` is an index into the figure's list of values.
  */
 export type BandsHeld = { value: number, fromMs: number, toMs: number,
 };
 
 /**
- * What became of a call.
+ * The outcome of one client request. Times are milliseconds since the start of the figure.
  */
 export type BandsOperation = {
 /**
- * Later than the script says if its client was still waiting; null if it waited to the end.
+ * When the client sent the request. This is later than planned if the client was still waiting for an
+ * earlier answer, and null if it was still waiting at the end of the figure.
  */
 sentMs: number | null, answeredMs: number | null,
 /**
- * The value that it writes, or that it has read.
+ * The value that the request writes or has read, as an index into the figure's list of values.
  */
 value: number | null,
 /**
- * True if it takes longer than any operation of the same script does without the partition.
+ * True if a fault delayed the request. In "Strong, weak, eventual", this means that it took longer than
+ * any request of the same script takes without the partition.
  */
 waits: boolean,
 /**
- * For a read that missed a write which was acknowledged before it was sent: when its replica answered.
+ * If this is a stale read, the time at which the replica answered. A read is stale if it misses a write
+ * that was acknowledged before the read was sent.
  */
 staleAtMs: number | null,
 /**
- * True for a stale read after the partition has healed, by a client that had one before.
+ * True for a stale read sent after the partition has healed, by a client that already had a stale read.
  */
 isStillStale: boolean,
 /**
- * The node that answered. Only a comparison fills this field and the following ones.
+ * The index of the replica that answered. Only a comparison fills this field and the following ones.
  */
 replica: number | null,
 /**
- * True for a refusal or an abort.
+ * True if the request was refused or aborted.
  */
 isRefusal: boolean, gaveUpMs: number | null,
 /**
- * True if it waits for the end of the faults.
+ * True if the request could not be answered, or not as soon, had the faults not ended.
  */
 awaitsEnd: boolean,
 };
 
 export type CallView = { client: number, isWrite: boolean, atMs: number,
 /**
- * Its words in an edit.
+ * The request as the page must write it in an edit command.
  */
 text: string,
 /**
- * The operation, unless it is a plain read or write of the figure's key.
+ * The operation as text; `None` for a plain read or write of the figure's key.
  */
 label: string | null,
 /**
- * The value that the operation itself carries.
+ * The value in the request, such as the value that a put writes.
  */
 argument: string | null,
 };
@@ -63,27 +66,27 @@ export type Claim = { service: Service, flaw: Flaw | null,
 };
 
 /**
- * The whole figure. Its times count from the end of the warm-up.
+ * All data for drawing a comparison. Times count from the end of the warm-up, in which the clusters start.
  */
 export type Compared = {
 /**
- * The name of a question, or else a link from `c1.` on.
+ * Identifies the comparison in a URL: the name of a built-in one, or else an encoding that starts `c1.`.
  */
 script: string, questions: Array<string>, originMs: number, endMs: number,
 /**
- * The time that the address asks for.
+ * The time at which the figure opens: the URL's parameter `at`, or else the end.
  */
 atMs: number,
 /**
- * The header lines of both sides.
+ * The scenario header lines that both sides share, such as the number of nodes.
  */
 cluster: string, replicas: Array<string>,
 /**
- * Each client's name, and its home.
+ * Each client's name, and the index of the replica that it contacts first.
  */
 clients: Array<[string, number]>, sites: Array<SiteView>,
 /**
- * The key whose values the bands show.
+ * The key whose value is drawn for each replica over time; `None` unless all requests use the same key.
  */
 key: string | null, values: Array<Value>, faults: Array<FaultView>, calls: Array<CallView>,
 /**
@@ -91,7 +94,7 @@ key: string | null, values: Array<Value>, faults: Array<FaultView>, calls: Array
  */
 takesRequests: boolean,
 /**
- * Steps that cannot be dragged, with their times.
+ * Imported scenario steps that are neither requests nor faults, with their times in milliseconds.
  */
 steps: Array<[number, string]>, omitted: Array<string>, period: Period, groups: Array<Group>,
 /**
@@ -99,43 +102,44 @@ steps: Array<[number, string]>, omitted: Array<string>, period: Period, groups: 
  */
 seed: string,
 /**
- * `None` without requests.
+ * The summary of the results; `None` if there are no requests.
  */
 headline: Headline | null,
 /**
- * How many calls of `trialsOf` the headline needs.
+ * The number of additional seeds that the headline needs. The page calls `trialsOf` once for each.
  */
 otherSeeds: number,
 /**
- * Each switch that is on in only one side, and whether that is the first.
+ * The name of each option that is enabled on only one side, and true if that is the first side.
  */
 differingSwitches: Array<[string, boolean]>, panels: Array<Side>,
 };
 
 export type FaultView = { kind: "partition" | "crash" | "fail" | "loss",
 /**
- * The words after the kind: nodes, sites or a percentage.
+ * The fault's arguments: the names of nodes or sites, a role, or a percentage of lost messages.
  */
 subjects: Array<string>, role: Role | null,
 /**
- * For a role, those of the first side.
+ * The indices of the nodes that the fault hits. If it names a role, such as the leader, these are the
+ * nodes on the first side.
  */
 nodes: Array<number>,
 /**
- * True if it cuts off clients that `subjects` does not name.
+ * True if the partition also cuts off clients that `subjects` does not name.
  */
 takesClients: boolean, fromMs: number, toMs: number,
 };
 
 export type Finding = { group: number,
 /**
- * One for each side, or one that is true of both.
+ * One claim for each side, or a single claim if both are equal.
  */
 claims: Array<Claim>,
 };
 
 /**
- * The worst that a side does beyond being slow.
+ * The worst problem of a side other than slowness: stale reads, a violated invariant or refused requests.
  */
 export type Flaw = { "kind": "stale", share: Share,
 } | { "kind": "violated", invariant: string, seeds: number,
@@ -155,21 +159,22 @@ export type Headline = {
  */
 seeds: number,
 /**
- * First the clients for whom the sides differ most, and then others whom a side fails.
+ * The first finding is about the group of clients for which the two sides differ most. The others are
+ * about groups that at least one side delays or fails to serve correctly.
  */
 findings: Array<Finding>, verdict: Verdict | null,
 };
 
 /**
- * A node that holds no replica.
+ * A node that the protocol needs but that holds no replica, such as a configuration service.
  */
 export type Helper = {
 /**
- * `None` if the protocol's view gives it the role of the replicas.
+ * The helper's role, for display; `None` if it equals the role of the first replica.
  */
 role: string | null,
 /**
- * False if it is the comparison's n1.
+ * True if the helper was added to the comparison's nodes; false if it is the comparison's node n1.
  */
 isExtra: boolean, site: string | null,
 };
@@ -181,23 +186,23 @@ export type Location = "anywhere" | "majority" | "elsewhere" | "cutOff" | "faile
 
 export type Measure = { due: number,
 /**
- * Answered before the faults ended or at the usual speed, and not by a refusal.
+ * The number of requests answered without a refusal, before the faults ended or at the usual speed.
  */
 answered: number,
 /**
- * Still without an answer at the end of the figure.
+ * The number of requests that are still unanswered at the end of the figure.
  */
 unanswered: number,
 /**
- * Answered by a refusal or an abort.
+ * The number of requests that were refused or aborted.
  */
 refused: number,
 /**
- * The answered reads whose staleness can be judged.
+ * The number of answered reads for which it can be decided whether they are stale.
  */
 reads: number, stale: number,
 /**
- * A lower bound, if any request is unanswered.
+ * The longest wait for an answer. It is only a lower bound if a request is unanswered.
  */
 longestMs: number,
 /**
@@ -205,13 +210,15 @@ longestMs: number,
  */
 waits: boolean,
 /**
- * True if a request waits for the end of the faults, so that `longest_ms` only tells when they end.
+ * True if a request waits until the faults end. `longest_ms` then reflects the length of the faults, not
+ * the speed of the protocol.
  */
 awaitsEnd: boolean,
 };
 
 /**
- * The requests that are measured: those that meet a fault, or all if none does.
+ * Which requests are measured: all (`Whole`) if none overlaps a fault, otherwise those that overlap one. The
+ * other variants name the kind of that fault, or `Faults` if the plan has several.
  */
 export type Period = "whole" | "partition" | "crash" | "fail" | "loss" | "faults";
 
@@ -221,7 +228,8 @@ export type RuleView = { id: string, text: string, isOn: boolean,
 };
 
 /**
- * Times are the longest wait of each seed.
+ * How well one side serves a group of clients. Each `ms` is the range, across the seeds, of the longest time
+ * that a request waited for its answer.
  */
 export type Service = { "kind": "answers", ms: [number, number],
 } | { "kind": "waits", ms: [number, number],
@@ -240,18 +248,19 @@ export type SettingView = { id: string, text: string, range: SettingRange, value
 };
 
 /**
- * How many requests something happens to, over the seeds in which it happens.
+ * How often an outcome, such as a stale read, occurs: for `count` out of `of` requests, with `seeds` of the
+ * seeds. Seeds with which it never occurs do not enter `count`.
  */
 export type Share = { count: [number, number], of: number, seeds: number,
 };
 
 export type Side = { protocol: string,
 /**
- * The words after `protocol`.
+ * The protocol as written after `protocol` in a scenario, such as `raft` or `written zab`.
  */
 subject: string, title: string,
 /**
- * The words after `protocol` of those that can take this side's place.
+ * The protocols that the user can choose for this side, written as in `subject`.
  */
 choices: Array<string>,
 /**
@@ -259,11 +268,11 @@ choices: Array<string>,
  */
 replicas: number | null, helper: Helper | null,
 /**
- * The product with this protocol, if that product answers reads locally and the model does not.
+ * The name of the real product, such as ZooKeeper, if it serves reads locally while this model does not.
  */
 readsUnlike: string | null,
 /**
- * Longest first.
+ * The protocol's longest timeouts, in descending order.
  */
 timeouts: Array<Timeout>,
 /**
@@ -271,58 +280,60 @@ timeouts: Array<Timeout>,
  */
 targets: Array<Array<number>>, settings: Array<SettingView>, rules: Array<RuleView>,
 /**
- * True if these settings and rules guarantee linearizability, and the run has no sign of the contrary.
+ * True if these settings and rules guarantee linearizability, and the run confirms it: it has checkable
+ * reads, none of them stale, and violates no invariant.
  */
 isNeverStale: boolean, bands: Array<Array<BandsHeld>>,
 /**
- * When a node began to lead, and the node.
+ * For each change of leader, its time in milliseconds and the index of the new leader.
  */
 elections: Array<[number, number]>,
 /**
- * One for each call.
+ * The outcome of each request, in the order of the plan.
  */
 operations: Array<BandsOperation>,
 /**
- * One for each group; the groups depend on both sides.
+ * The measurements for each group of clients. They are filled in last, as the groups depend on both
+ * runs.
  */
 measures: Array<Measure>,
 /**
- * The first invariant that the run violates, and when.
+ * The id of the first invariant that the run violates, and the time in milliseconds.
  */
 violation: [string, number] | null,
 /**
- * The steps that were impossible on this side.
+ * The imported scenario steps that could not be applied to this side's protocol.
  */
 skipped: Array<string>,
 };
 
 export type SiteView = { name: string, nodes: Array<number>,
 /**
- * To each earlier site.
+ * The round-trip time to each site that precedes this one in the list, in milliseconds.
  */
 roundTrips: Array<number>,
 };
 
 export type Timeout = {
 /**
- * Of a timer or a setting.
+ * The name of the timer, or the id of the setting, that defines the timeout.
  */
 name: string,
 /**
- * The least and the most.
+ * The minimum and maximum duration, in milliseconds.
  */
 ms: [number, number],
 };
 
 /**
- * The content of a band, or of an operation.
+ * What the figure shows for a node during an interval, or for the result of an operation.
  */
 export type Value = { "kind": "data", text: string,
 } | { "kind": "state", role: string, fields: { name: string | { english: string }, value: string }[],
 } | { "kind": "down" };
 
 /**
- * What may be concluded from the first finding.
+ * The overall conclusion from the headline's first finding, or the reason why no winner can be named.
  */
 export type Verdict = { "kind": "tooFewSeeds" } | { "kind": "unequalReplicas", replicas: [number, number],
 } | { "kind": "unreplicated", side: number,

@@ -6,26 +6,27 @@ export type CellView = { state: "waiting" | "searching" | "holds" | "violated" |
  */
 text: Phrase,
 /**
- * The table's own words for the violation, which replace `text`.
+ * The text that a `fails` line gives for the violated property, to show instead of `text`.
  */
 failure: Words | null,
 /**
- * The bounds of a tick, the length of a failing run, or the reason why the cell is undecided.
+ * The search bounds if the cell holds, the counterexample's length if it is violated, or the reason if
+ * it is undecided.
  */
 details: Array<Phrase>,
 /**
- * The English title of the cell's run.
+ * The English title of the cell's counterexample, "design · circumstance".
  */
 title: string,
 /**
- * An English sentence, if the verdict is not the expected one.
+ * An English sentence that says so if the verdict contradicts the table's `expect` line.
  */
 surprise: string | null,
 };
 
 export type HeadingView = { title: Words, about: Words,
 /**
- * Its header lines and options, separated by semicolons.
+ * The header lines and search options of this row, column or `table` block, separated by semicolons.
  */
 lines: string,
 };
@@ -37,19 +38,19 @@ export type Phrase = string | { english: string };
 
 export type TableView = {
 /**
- * The `table` block; its texts may be empty.
+ * The title, description and shared lines of the `table` block; all may be empty.
  */
 table: HeadingView, designs: Array<HeadingView>, circumstances: Array<HeadingView>,
 /**
- * In row order.
+ * The cells, row by row.
  */
 cells: Array<CellView>,
 /**
- * The meaning of a tick, and the bounds that all cells share.
+ * The footnotes: what a ✓ means, and the search bounds that all cells share.
  */
 notes: Array<Phrase>,
 /**
- * True if options name the events that may happen in some cell.
+ * True if, in some cell, search options restrict which events may happen.
  */
 isNarrowed: boolean, isDone: boolean,
 };

@@ -1,19 +1,19 @@
 // Written from the Rust types by their tests; do not edit.
 
 /**
- * An answer in words.
+ * One cell of the table of failures.
  */
 export type Cell = {
 /**
- * The answer.
+ * The cell's main text, such as "Yes" or "1 lost".
  */
 text: Phrase,
 /**
- * Its qualifications.
+ * The conditions and reasons shown with the text, such as "if east leads".
  */
 details: Array<Phrase>,
 /**
- * Its colour.
+ * How good the result is, which determines the cell's colour.
  */
 mood: Mood,
 };
@@ -23,11 +23,11 @@ mood: Mood,
  */
 export type Latencies = {
 /**
- * When it was measured, and who led.
+ * Says whether the latencies were measured with or without the fault, and which site had the leader.
  */
 heading: Phrase,
 /**
- * In the order of the sites.
+ * The latency from each site, in the order of [`Table::sites`].
  */
 sites: Array<Latency>,
 };
@@ -37,71 +37,72 @@ sites: Array<Latency>,
  */
 export type Latency = {
 /**
- * The time, or why there is none.
+ * The latency as text, or "failed" or "cannot write" if there is none.
  */
 text: Phrase,
 /**
- * From the request to its acknowledgement.
+ * The milliseconds from the request to its acknowledgement; `None` if the site cannot write.
  */
 totalMs: number | null,
 /**
- * The part between the client and the node that it asks.
+ * The part of `total_ms` that is the round trip between the client and the node that it contacts.
  */
 accessMs: number | null,
 };
 
 /**
- * The counts of a row's runs. The losses, the times and the violation include the search for the worst case.
+ * The statistics of a row's runs. The losses, the recovery times and the violation also cover the extra runs
+ * that look for the worst case.
  */
 export type Measures = {
 /**
- * For each site, the runs in which its client still writes.
+ * For each site, the number of runs in which its client can write during the fault.
  */
 writingRuns: Array<number>,
 /**
- * The runs in which no client writes.
+ * The number of runs in which no client can write during the fault.
  */
 stalledRuns: number,
 /**
- * The runs in which writes resume after a pause.
+ * The number of runs in which writes resume after a pause.
  */
 pausedRuns: number,
 /**
- * The runs in which reads did not decide about every write.
+ * The number of runs in which reads could not establish whether every acknowledged write survived.
  */
 uncheckedRuns: number,
 /**
- * The most acknowledged writes that a run lost.
+ * The largest number of acknowledged writes that one run lost.
  */
 lost: number,
 /**
- * The most acknowledged writes that were on no running node.
+ * The largest number of acknowledged writes that, in one run, were stored on no running node.
  */
 atRisk: number,
 /**
- * Over the runs with a pause.
+ * The time from the fault until writes resume, in milliseconds; `None` if no run had a pause.
  */
 recoveryMs: Spread | null,
 /**
- * An invariant that became false in some run.
+ * The id of an invariant that some run violated, if any.
  */
 violated: string | null,
 /**
- * All runs, with those that look for the worst case.
+ * The total number of runs, including the extra ones that look for the worst case.
  */
 triedRuns: number,
 /**
- * True if no client writes in any one of those runs.
+ * True if there is a run, including the extra ones, in which no client can write.
  */
 canStall: boolean,
 /**
- * True if two leaders acknowledge writes in any one of those runs.
+ * True if there is a run, including the extra ones, in which two leaders acknowledge writes.
  */
 twoPrimaries: boolean,
 };
 
 /**
- * How good an answer is.
+ * How good the result in a cell is.
  */
 export type Mood = "plain" | "good" | "mixed" | "bad";
 
@@ -111,27 +112,28 @@ export type Mood = "plain" | "good" | "mixed" | "bad";
 export type Phrase = string | { english: string };
 
 /**
- * One fault.
+ * The row of the table for one fault.
  */
 export type Row = {
 /**
- * `fail`, `cut`, or `link` for one of several links.
+ * The kind of fault: `fail` if a site fails, `cut` if the network is partitioned, or `link` if one of
+ * several links between sites is cut.
  */
 fault: string,
 /**
- * The index of the site; `None` for a link.
+ * The index of the site that fails or is cut off; `None` if a link is cut.
  */
 site: number | null,
 /**
- * The indices of a link's sites.
+ * The indexes of the two sites whose link is cut; `None` for other faults.
  */
 between: [number, number] | null,
 /**
- * The first column.
+ * The description of the fault in the first column, such as "east fails".
  */
 name: Phrase,
 /**
- * The other columns.
+ * The cells of the other three columns: availability, lost writes and recovery time.
  */
 cells: Array<Cell>,
 /**
@@ -139,51 +141,52 @@ cells: Array<Cell>,
  */
 measures: Measures,
 /**
- * The seed of the example, a typical run among those with the worst outcome.
+ * The seed of the row's example run, which is a typical run among those with the worst outcome.
  */
 seed: number,
 /**
- * The example's title, and then its notes.
+ * The title of the example run, followed by its notes.
  */
 narration: Array<Phrase>,
 /**
- * In the example, before the fault.
+ * The write latencies in the example run before the fault.
  */
 healthy: Latencies,
 /**
- * In the example, at the end of the fault.
+ * The write latencies in the example run at the end of the fault.
  */
 latencies: Latencies,
 };
 
 /**
- * A time over several runs.
+ * The minimum, median and maximum of a duration over several runs.
  */
 export type Spread = {
 /**
- * The shortest.
+ * The shortest duration, in milliseconds.
  */
 min: number,
 /**
- * The middle one; of two, the longer.
+ * The median duration, in milliseconds. For an even number of runs, the longer of the middle two.
  */
 median: number,
 /**
- * The longest.
+ * The longest duration, in milliseconds.
  */
 max: number,
 };
 
 /**
- * The table of failures.
+ * The table of failures: for each fault of a site or link, whether writes continue, whether acknowledged
+ * writes are lost, and how long recovery takes.
  */
 export type Table = {
 /**
- * Of the four columns.
+ * The headings of the four columns.
  */
 headings: Array<Phrase>,
 /**
- * One for each fault.
+ * One row for each fault.
  */
 rows: Array<Row>,
 /**
@@ -191,11 +194,12 @@ rows: Array<Row>,
  */
 sites: Array<string>,
 /**
- * Without a fault; the median over the seeds with the scenario's own leader.
+ * The write latency from each site without a fault: the median over the seeds whose leader is in the
+ * same site as the scenario's own.
  */
 latencies: Latencies,
 /**
- * How the runs were made.
+ * Sentences below the table on how the runs were made and on the limits of the model.
  */
 remarks: Array<Phrase>,
 /**

@@ -2,11 +2,12 @@
 
 export type AnomalyCell = { anomaly: string, title: string, sign: string,
 /**
- * The meaning of the sign.
+ * The meaning of `sign` in words, such as "does not occur".
  */
 outcome: string, state: CellState,
 /**
- * Opens the cell's run: a value for [`Session::at_level`], or for SQL the text of a scenario.
+ * Identifies the run that a click on the cell opens: a value for [`Session::at_level`], or for SQL the
+ * text of a scenario.
  */
 run: string,
 };
@@ -54,7 +55,7 @@ family: string, name: string,
 };
 
 /**
- * One level in the table of anomalies.
+ * The row of one isolation level in the table of anomalies.
  */
 export type LevelRow = { level: LevelName, isChosen: boolean,
 /**
@@ -65,23 +66,25 @@ verdict: ScheduleVerdict, cells: Array<AnomalyCell>,
 
 export type ScheduleVerdict = {
 /**
- * In a word or two; empty while there is nothing to say.
+ * The verdict in a word or two, such as "lost update"; empty while there is no verdict.
  */
 name: string,
 /**
- * An anomaly's name in Adya's terms.
+ * The anomaly's class in Adya's terminology, such as G1c; empty without a named anomaly.
  */
 class: string,
 /**
- * The reason, or the caption of the edges.
+ * The explanation of the verdict, or the caption for `edges`.
  */
 why: string,
 /**
- * `bad` for an anomaly or a deadlock that lasts, `settled` only if serializability holds.
+ * `bad` for an anomaly or an unresolved deadlock, `settled` if the schedule is serializable, and else
+ * `open`.
  */
 state: CellState,
 /**
- * The edges of a dependency cycle or a deadlock, each from the transaction `at`.
+ * The edges of a dependency cycle or a deadlock. Each cell's `at` is the transaction that the edge
+ * leaves.
  */
 edges: Array<Cell>,
 };

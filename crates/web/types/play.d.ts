@@ -2,11 +2,11 @@
 
 export type GoalView = { id: string, title: Words, hint: Words, rulesOff: Array<string>,
 /**
- * The ids of the moves that its solution makes.
+ * The ids of the moves that the challenge's solution uses.
  */
 moves: Array<string>,
 /**
- * The step that met the goal, unless that step is after the present one.
+ * The step at which the goal was reached; `None` if it was not reached up to the current step.
  */
 reachedAt: number | null,
 };
@@ -15,19 +15,19 @@ export type MoveView = { id: string, title: Words, isPossible: boolean,
 };
 
 /**
- * The moves and goals at the present step.
+ * The moves that the scenario offers and the state of its goals, at the current step.
  */
 export type PlayView = { moves: Array<MoveView>, goals: Array<GoalView>,
 /**
- * The step at which the scenario's own steps end, and from which the solutions begin.
+ * The step at which the scenario's scripted steps end, and from which the challenges' solutions start.
  */
 opening: number,
 /**
- * Why the present attempt has failed.
+ * The scenario's explanation of why the user's attempt has failed; `None` if no setback applies.
  */
 setback: Words | null,
 /**
- * The text for which the stage keeps room; empty if the scenario has no setback.
+ * The longest failure explanation, for which the page reserves space; empty if the scenario has none.
  */
 longestSetback: Words,
 /**
@@ -38,19 +38,20 @@ isPending: boolean,
 
 export type SituationView = {
 /**
- * Empty unless the run is steady at the present step.
+ * The sentences that describe the situation; empty unless the run is in a steady state at the current
+ * step.
  */
 sentences: Array<string>,
 /**
- * The clause of the sentences that says what fails.
+ * The clause within `sentences` that says what fails; `None` if there is no such clause.
  */
 failure: string | null,
 /**
- * True if the run is stuck, or if no node changes any more. Later steps then tell nothing new.
+ * True if the run is stuck or no node changes any more, so that later steps show nothing new.
  */
 isSettled: boolean,
 /**
- * True while experiments are left. Each call does a slice of them.
+ * True while the assessment is unfinished. Each call runs another slice of its experiments.
  */
 isPending: boolean,
 };

@@ -1,19 +1,20 @@
 // Written from the Rust types by their tests; do not edit.
 
 /**
- * A run in a Markdown file. Offsets count UTF-16 units.
+ * A run that is embedded in a Markdown file. Offsets count UTF-16 code units, as JavaScript does.
  */
 export type DocumentRun = { subject: Subject,
 /**
- * For a block, the line before its text.
+ * The run's line in the file. For a code block, this is the line before the block's content.
  */
 line: number, isBlock: boolean, isHtml: boolean, isElement: boolean, start: number, end: number,
 /**
- * The place for an element's poster, unless it has one.
+ * The offset at which to insert a preview image into the run's HTML element; `None` if the run is not
+ * such an element, or already has an image.
  */
 posterAt: number | null,
 /**
- * The texts before and after a Markdown image in its place.
+ * The text to put before and after a Markdown image that replaces the run, to keep it a paragraph.
  */
 padding: [string, string],
 };
@@ -21,11 +22,11 @@ padding: [string, string],
 export type RenderInput = { "subject": Subject } | { "document": Array<DocumentRun> };
 
 /**
- * A run or a figure to open.
+ * A run or a figure for `render` to draw.
  */
 export type Subject = { kind: SubjectKind, value: string,
 /**
- * The attributes of its element, or the parameters of its address.
+ * The attributes of the HTML element that embeds the run, or the query parameters of its URL.
  */
 options: Array<[string, string]>,
 };

@@ -6,21 +6,21 @@ export type CellChange = {
  */
 id: string,
 /**
- * Empty for a new cell.
+ * The cell's text before the step; empty for a new cell.
  */
 old: string, new: string,
 };
 
 export type CitedRule = { id: string,
 /**
- * True if the rule is off, and would have decided something.
+ * True if the rule is switched off and would otherwise have affected the step.
  */
 isMissed: boolean,
 };
 
 export type Slide = {
 /**
- * The position of the headline among the run's notes; none in a run without notes.
+ * The index of the note that serves as the slide's headline; `None` in a run without notes.
  */
 noteIndex: number | null,
 /**
@@ -34,23 +34,24 @@ step: number,
  */
 export type StepSentence = {
 /**
- * The number of actions up to the end of the step.
+ * The index of the step, which is the number of actions applied after it.
  */
 index: number, text: string,
 /**
- * The main change, which is a part of `text`.
+ * The substring of `text` that describes the main change, for highlighting.
  */
 marked: string | null,
 /**
- * The rules that decided something, after the missed ones.
+ * The protocol rules that affected this step, preceded by the switched-off rules that would have.
  */
 rules: Array<CitedRule>,
 /**
- * The acting node's changed cells, the main one first. Empty unless the step is the present one.
+ * The cells of the figure that this step changed, the main change first. Empty unless the step is the
+ * current one.
  */
 changes: Array<CellChange>,
 /**
- * False for heartbeats, waits and other routine.
+ * False for routine steps, such as heartbeats and waits.
  */
 isSignificant: boolean,
 /**

@@ -2,17 +2,18 @@
 
 export type AnomalyCell = { anomaly: string, title: string, sign: string,
 /**
- * The meaning of the sign.
+ * The meaning of `sign` in words, such as "does not occur".
  */
 outcome: string, state: CellState,
 /**
- * Opens the cell's run: a value for [`Session::at_level`], or for SQL the text of a scenario.
+ * Identifies the run that a click on the cell opens: a value for [`Session::at_level`], or for SQL the
+ * text of a scenario.
  */
 run: string,
 };
 
 /**
- * One level in the table of anomalies.
+ * The row of one isolation level in the table of anomalies.
  */
 export type AnomalyRow = {
 /**
@@ -27,15 +28,16 @@ level: LevelChip, cells: Array<AnomalyCell>,
 export type CellState = "settled" | "open" | "missing" | "gone" | "bad" | "conflict" | "now" | "locked";
 
 /**
- * The result of the whole order at one level.
+ * The result of running all statements in the current order at one isolation level.
  */
 export type LevelChip = {
 /**
- * The database.
+ * The name of the database that this isolation level belongs to.
  */
 family: string, name: string, label: string, details: string, mood: Mood, isChosen: boolean,
 /**
- * A value for the setup field `steps`; absent if the level cannot run the script.
+ * The value for the setup field `steps` that opens this run; `None` if the level cannot run the
+ * script.
  */
 run: string | null,
 };
@@ -45,13 +47,14 @@ run: string | null,
  */
 export type LockLine = { table: string, index: string | null,
 /**
- * A null stands for keys that are left out.
+ * The keys in order. `None` stands for a range of keys that is omitted for lack of space.
  */
 keys: Array<string | null>, spans: Array<LockSpan>,
 };
 
 /**
- * The keys have the positions from 1. The ends of the index lie before and after them.
+ * One lock in a lock diagram. `from` and `to` are 1-based positions in the diagram's keys; 0 and the
+ * position after the last key stand for the two ends of the index.
  */
 export type LockSpan = { connection: number, from: number, to: number,
 /**
@@ -71,37 +74,39 @@ isPredicate: boolean, isWaiting: boolean, description: string,
 export type Mood = "neutral" | "good" | "warning" | "bad";
 
 /**
- * A fact, with a button that opens another run.
+ * A message for the user, with a button that opens another run.
  */
 export type Offer = { text: string, mood: Mood, button: string,
 /**
- * A value for the setup field `steps`; absent if there is no run to offer.
+ * The value for the setup field `steps` that opens the other run; `None` if there is no such run.
  */
 run: string | null,
 };
 
 /**
- * One step of a run of SQL.
+ * The figure of SQL sessions at one step.
  */
 export type SessionsView = { connections: Array<string>,
 /**
- * The modelled server, and the number of statements that each connection got.
+ * A sentence that names the modelled database server and says how many statements each connection
+ * has.
  */
 reading: string, levels: Array<LevelChip>,
 /**
- * The steps so far, and then those still to come.
+ * The statements sent so far, followed by those still to be sent.
  */
 rows: Array<StatementRow>,
 /**
- * The most important line comes first.
+ * The lock diagrams, one per index or table, the most important first.
  */
 lines: Array<LockLine>, waits: Array<Wait>,
 /**
- * True if `lines` and `waits` show the moment before this step's rollback of a victim.
+ * True if this step hit a deadlock. `lines` and `waits` then show the state before the victim's
+ * rollback.
  */
 isDeadlock: boolean, tables: Array<TableRows>,
 /**
- * After the last step, the comparison with the serial orders.
+ * A sentence that compares the result with the serial orders; `None` before the last step.
  */
 verdict: string | null,
 /**
@@ -109,7 +114,8 @@ verdict: string | null,
  */
 isSerial: boolean,
 /**
- * Present if the server has a choice.
+ * A button that opens another outcome of the same statement order; `None` if there is only one
+ * outcome.
  */
 outcomes: Offer | null,
 /**
@@ -120,7 +126,7 @@ decisiveStep: number,
 
 export type StatementRow = { connection: number, text: string,
 /**
- * In the SQL text, from 1.
+ * The 1-based line of the statement in the SQL script.
  */
 line: number,
 /**
@@ -128,7 +134,7 @@ line: number,
  */
 scan: string,
 /**
- * Absent until the statement is sent.
+ * The statement's result; `None` until the statement is sent.
  */
 result: string | null, mood: Mood,
 /**
@@ -142,7 +148,7 @@ isNext: boolean,
  */
 export type TableRows = {
 /**
- * With the names of the columns.
+ * The table's name followed by its column names, as in `t (id, value)`.
  */
 name: string, rows: Array<string>, count: number,
 };

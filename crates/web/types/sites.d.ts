@@ -15,15 +15,15 @@ size: number,
 };
 
 /**
- * The nodes that can work together, beside the sizes of the protocol's quorums.
+ * The largest group of connected nodes, and the quorum sizes to compare it with.
  */
 export type QuorumLine = {
 /**
- * The largest group of running nodes that one of them can exchange messages with.
+ * The largest set of running nodes that a single node can exchange messages with, including that node.
  */
 nodes: Array<number>,
 /**
- * True if cuts keep a running node out of the group.
+ * True if cut links keep some running node out of `nodes`.
  */
 isSplit: boolean,
 /**
@@ -31,7 +31,7 @@ isSplit: boolean,
  */
 needed: number,
 /**
- * Empty if every quorum is a majority.
+ * The protocol's quorums with their sizes; empty if every quorum is a simple majority.
  */
 sizes: Array<Quorum>,
 };
@@ -44,19 +44,21 @@ isCut: boolean,
 };
 
 /**
- * In a site that is `down`, all nodes have crashed but the site itself has not failed.
+ * The condition of a site. `down` means that all its nodes have crashed individually, whereas `failed` means
+ * that the site has failed as a whole.
  */
 export type SiteState = "up" | "noLeader" | "down" | "cutOff" | "failed";
 
 export type SiteView = { name: string, members: Array<number>, state: SiteState,
 /**
- * The endpoints to which reconnecting the site heals the links; empty if no such link is cut.
+ * The nodes and clients whose links to this site are healed when the user reconnects the site; empty if
+ * none of those links is cut.
  */
 reconnectsTo: Array<number>,
 };
 
 /**
- * Endpoints are numbers: nodes count from 0 and clients from 1000.
+ * The sites and the links between them at the current step. Nodes are numbered from 0, clients from 1000.
  */
 export type SitesView = { sites: Array<SiteView>,
 /**
@@ -68,15 +70,16 @@ links: Array<SiteLink>,
  */
 outside: Array<number>,
 /**
- * By client, the latency of its latest operation; none without an answer.
+ * For each client, the latency of its latest operation; `None` if there is none or it has no response.
  */
 latenciesMs: Array<number | null>,
 /**
- * Sender and receiver of each cut link that no cut between two sites accounts for.
+ * The sender and receiver of each cut link that is not already shown as part of a cut between sites.
  */
 otherCuts: Array<[number, number]>, quorum: QuorumLine | null,
 /**
- * The site whose failure or repair gets a button; none if the scenario has its own moves.
+ * The index of the site for which the page offers a button to fail or repair it; `None` if the scenario
+ * declares its own moves.
  */
 featured: number | null,
 };

@@ -1,15 +1,16 @@
 // Written from the Rust types by their tests; do not edit.
 
 /**
- * A state that lasts.
+ * A state of a node that lasts for several steps, drawn as a bar along the node's lane.
  */
 export type Bar = { node: number, slot: number, step: number,
 /**
- * The step that ends it; beyond the last step if that is not shown.
+ * The step at which the state ends; beyond the last step if its end is not shown.
  */
 until: number, kind: BarKind, tone: Tone, text: string, note: string, colour: number,
 /**
- * The title of a line across all lanes, if a timer or command at another node made the state wrong.
+ * If a timer or command at another node made this state wrong, the title of a warning line drawn
+ * across all lanes; otherwise empty.
  */
 alarm: string,
 };
@@ -22,15 +23,15 @@ export type Column = { name: string,
  */
 group: number,
 /**
- * The alternatives for the remark below the name, longest first.
+ * The candidates for the remark below the column's name, longest first.
  */
 remarks: Array<string>,
 /**
- * The size of the largest quorum; 0 without tallies.
+ * The largest number of votes that a node needs in this phase; 0 if no node counts votes.
  */
 need: number, tallies: Array<Tally>,
 /**
- * The indices of the stamps: each sender's latest.
+ * The indices in `SpaceTime::stamps` of each sender's latest stamp in this column.
  */
 stamps: Array<number>,
 /**
@@ -38,13 +39,13 @@ stamps: Array<number>,
  */
 followers: Array<number>,
 /**
- * If one summary replaces the stamps' notes: the number of nodes with each value.
+ * If one summary replaces the stamps' notes, the number of nodes with each value; otherwise empty.
  */
 split: Array<number>,
 };
 
 /**
- * The causal past and future of the chosen event.
+ * The causal past and future of one chosen event, which happens at `node` in `step`.
  */
 export type Cone = { node: number, step: number,
 /**
@@ -68,11 +69,11 @@ export type Heap = { name: string, amount: number | null, isHighlighted: boolean
 
 export type Message = { id: number, from: number, to: number, sent: number,
 /**
- * The step of its delivery or loss; beyond the last step if neither is shown.
+ * The step at which the message is delivered or lost; beyond the last step if neither is shown.
  */
 ended: number,
 /**
- * The alternatives for its label, longest first.
+ * The candidates for the message's label, longest first, for the layout to choose from.
  */
 texts: Array<string>,
 /**
@@ -80,7 +81,8 @@ texts: Array<string>,
  */
 wording: number, colour: number, role: Role,
 /**
- * True if a bar, a column or more important messages make its label unnecessary.
+ * True if the message needs no label, because a bar or column names it or other messages matter
+ * more.
  */
 isImplied: boolean, isLost: boolean, isForged: boolean,
 /**
@@ -88,40 +90,42 @@ isImplied: boolean, isLost: boolean, isForged: boolean,
  */
 isDuplicated: boolean,
 /**
- * True if the receiver is crashed, paused or Byzantine when the message ends, or else now.
+ * True if the receiver is crashed, paused or Byzantine when the message is delivered or lost. For a
+ * message still in flight, this refers to the current step.
  */
 meetsFault: boolean,
 /**
- * The index of the bar of its round.
+ * The index in `bars` of the quorum round that the message belongs to, if any.
  */
 round: number | null,
 /**
- * The index of the column of its phase.
+ * The index in `Phases::columns` of the message's protocol phase; 0 in a diagram without phases.
  */
 column: number,
 };
 
 export type Phases = {
 /**
- * In causal order. A phase that recurs has several columns.
+ * One column for each protocol phase, in causal order. A phase that recurs has several columns.
  */
 columns: Array<Column>,
 /**
- * The title of a last column for the nodes' outcomes; empty without one.
+ * The title of an extra last column that shows the nodes' outcomes; empty if there is no such
+ * column.
  */
 outcome: string,
 /**
- * The indices of the stamps in that column.
+ * The indices in `SpaceTime::stamps` of the stamps in the column of outcomes.
  */
 outcomes: Array<number>,
 /**
- * True if there are so many messages that the columns sum up their stamps.
+ * True if there are so many messages that each column shows a summary instead of its stamps' notes.
  */
 isMesh: boolean,
 };
 
 /**
- * An event's causal relation to the chosen event.
+ * An event's causal relation to the chosen event, which is the one that the `Cone` is drawn for.
  */
 export type Relation = "chosen" | "past" | "concurrent" | "future";
 
@@ -131,7 +135,8 @@ export type Relation = "chosen" | "past" | "concurrent" | "future";
 export type Role = "usual" | "main" | "minor" | "background" | "futile" | "late" | "refused" | "harmful" | "delayed" | "marker" | "inChannel" | "orphan" | "reordered" | "enabling" | "uncounted";
 
 /**
- * A diagram. It includes the recorded future, so that the layout can leave space for it.
+ * A space-time diagram. It includes recorded steps after the current one, so that the layout can leave
+ * space for them.
  */
 export type SpaceTime = {
 /**
@@ -139,7 +144,7 @@ export type SpaceTime = {
  */
 first: number,
 /**
- * The present step.
+ * The index of the current step in `steps`.
  */
 now: number, steps: Array<Step>, messages: Array<Message>, bars: Array<Bar>, stamps: Array<Stamp>, cone: Cone | null, sum: Sum | null, phases: Phases | null,
 /**
@@ -153,11 +158,11 @@ idle: Array<number>,
 };
 
 /**
- * The state at an event.
+ * A label on a node's lane that shows state at a single event, such as a clock value.
  */
 export type Stamp = { node: number, slot: number, step: number, content: Content, tone: Tone, name: string, text: string, note: string,
 /**
- * True if an earlier stamp has the same note; along phases, one in the same column.
+ * True if an earlier stamp has the same note. In a diagram with phases, only the same column counts.
  */
 repeatsNote: boolean, colour: number,
 };
@@ -168,24 +173,25 @@ export type Step = { ms: number,
  */
 lane: number | null,
 /**
- * The name of the timer or command, unless a message of the step has the same label.
+ * The name of the timer or command that caused the step; empty if there is none, or if a message
+ * sent in this step has the same label.
  */
 cause: string, isCommand: boolean, isViolation: boolean,
 /**
- * True if a link is cut after the step.
+ * True if any network link is cut after the step.
  */
 isPartitioned: boolean,
 };
 
 /**
- * The amounts that a snapshot has counted.
+ * The amounts, such as money, that a distributed snapshot has counted, and their total.
  */
 export type Sum = { name: string, heaps: Array<Heap>, total: number, verdict: string, tone: Tone,
 };
 
 export type Tally = { node: number, voters: Array<number>, need: number,
 /**
- * Empty until the quorum is complete.
+ * The text for the result of the vote; empty until the quorum is complete.
  */
 outcome: string,
 /**
@@ -197,7 +203,8 @@ value: string,
 export type Tone = "plain" | "tentative" | "success" | "failure" | "highlighted";
 
 /**
- * A diagram without the leading steps and messages that are as in the caller's revision.
+ * A delta: the diagram without its first `kept_steps` steps and `kept_messages` messages, which the
+ * caller keeps from its previous revision.
  */
 export type Update = { revision: number, keptSteps: number, keptMessages: number, diagram: SpaceTime,
 };

@@ -13,38 +13,38 @@ export type Remark = {
  */
 label: string,
 /**
- * In English and in Chinese. One of the two may be empty.
+ * The remark's English and Chinese text. One of the two may be empty.
  */
 texts: [string, string],
 };
 
 /**
- * An error as the page shows it.
+ * An error that a session returns to the page.
  */
 export type SessionError = {
 /**
- * `text`, `link`, `refused`, `bound`; `protocol` or `part` for code to be fetched; `module` for a
- * file that `addModule` must be given.
+ * The category: `text`, `link`, `refused`, `bound` or `edit`; `protocol` or `part` if code must be
+ * fetched first; `module` if a file must first be passed to `addModule`.
  */
 kind: string,
 /**
- * A stable word for the reason, for translation.
+ * A stable identifier of the cause, by which the page can look up a translation.
  */
 code: string,
 /**
- * One sentence that says what, where and what was expected.
+ * One sentence that says what is wrong, where, and what was expected.
  */
 message: string,
 /**
- * The line of a text, from one.
+ * The 1-based line of the error in the scenario or source code; `None` if the error has no location.
  */
 line: number | null,
 /**
- * The column of a text, from one.
+ * The 1-based column of the error; `None` if the error has no location.
  */
 column: number | null,
 /**
- * The SQL of a link that does not open, for the editor.
+ * If a link fails to open and contains an SQL script, that script, so that the editor can still show it.
  */
 sql?: string,
 };
@@ -56,19 +56,20 @@ export type StepOrigin = "inserted" | "moved" | "kept" | "new";
 
 export type StepRow = { index: number,
 /**
- * Null for the start of the run.
+ * The description of the step; `None` for step 0.
  */
 text: string | null, isRoutine: boolean, isViolation: boolean,
 /**
- * Null before the place of the last edit.
+ * How the last edit produced this step; `None` for steps before the edited position, or without an edit.
  */
 origin: StepOrigin | null,
 /**
- * The first of the steps that the edit has left out after this one.
+ * The steps that the edit dropped after this one, up to `STRUCK_MAX`. `unlisted` counts the rest.
  */
 struck: Array<StruckStep>, unlisted: number,
 /**
- * The line and the actual state of each expectation that the edit has made false here.
+ * The expectations at this step that the edit made false, each as its `expect` line and the actual
+ * state.
  */
 unmet: Array<[string, string]>,
 };

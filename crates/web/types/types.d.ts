@@ -1,7 +1,7 @@
 // Written from the Rust types by their tests; do not edit.
 
 /**
- * A scenario as the page shows it.
+ * A scenario's title, description and configuration.
  */
 export type About = {
 /**
@@ -9,11 +9,11 @@ export type About = {
  */
 protocol: string,
 /**
- * The title.
+ * The title of the run.
  */
 title: LanguageWords,
 /**
- * Its subject.
+ * The description of what the scenario shows.
  */
 about: LanguageWords,
 /**
@@ -25,31 +25,32 @@ nodes: number,
  */
 clients: number,
 /**
- * The seed; text, because it may not fit a JavaScript number.
+ * The random seed, as a string because it may not fit a JavaScript number.
  */
 seed: string,
 /**
- * The pace after its steps.
+ * How actions are scheduled after the scenario's own steps: by time, manually or at random.
  */
 pace: Pace,
 /**
- * After how many actions it opens.
+ * The step at which the cursor stands when the scenario is opened.
  */
 openAt: number,
 /**
- * The conditions of the network, as the scenario writes them.
+ * The network conditions in scenario syntax, such as `delay 10..30 loss 5%`.
  */
 network: string,
 /**
- * The same in words.
+ * The network conditions as a phrase for display.
  */
 networkText: string,
 /**
- * The workload of clients that ask by themselves, as the scenario writes it.
+ * The workload that makes clients send requests automatically, in scenario syntax; `None` if there
+ * is none.
  */
 workload: string | null,
 /**
- * The workloads that they could have.
+ * All workloads that the protocol supports.
  */
 workloads: Array<WorkloadView>,
 /**
@@ -169,23 +170,23 @@ handout: string | null,
 };
 
 /**
- * The whole figure.
+ * All data for drawing the figure "Strong, weak, eventual".
  */
 export type Bands = {
 /**
- * The script as an address has it.
+ * The script of requests and the partition, encoded as in the page's URL.
  */
 script: string,
 /**
- * True for the script that the figure opens with.
+ * True if the script is the default one, which the figure opens with.
  */
 isFirst: boolean, endMs: number, callMsMax: number, partitionMsMin: number, replicas: Array<string>,
 /**
- * Each client's name, and its replica.
+ * Each client's name, and the index of the replica that it sends its requests to.
  */
 clients: Array<[string, number]>,
 /**
- * The names of the values; the first is the one from before the figure.
+ * The names of the register's values. The first is the initial value, written before the figure begins.
  */
 values: Array<string>, partition: BandsPartition | null, calls: Array<BandsCall>, panels: [BandsPanel, BandsPanel, BandsPanel], headline: Array<BandsClaim>,
 };
@@ -210,56 +211,60 @@ export type BandsClaim = { "claim": "noOperations" } | { "claim": "noWrites" } |
 };
 
 /**
- * How the replicas stand at the end of the figure.
+ * Whether the replicas hold the same value at the end of the figure.
  */
 export type BandsEnding = "unchanged" | "converged" | "never" | "masked" | "notYet";
 
 /**
- * A replica holds a value for a while.
+ * An interval in which a replica holds one value. `value` is an index into the figure's list of values.
  */
 export type BandsHeld = { value: number, fromMs: number, toMs: number,
 };
 
 /**
- * What became of a call.
+ * The outcome of one client request. Times are milliseconds since the start of the figure.
  */
 export type BandsOperation = {
 /**
- * Later than the script says if its client was still waiting; null if it waited to the end.
+ * When the client sent the request. This is later than planned if the client was still waiting for an
+ * earlier answer, and null if it was still waiting at the end of the figure.
  */
 sentMs: number | null, answeredMs: number | null,
 /**
- * The value that it writes, or that it has read.
+ * The value that the request writes or has read, as an index into the figure's list of values.
  */
 value: number | null,
 /**
- * True if it takes longer than any operation of the same script does without the partition.
+ * True if a fault delayed the request. In "Strong, weak, eventual", this means that it took longer than
+ * any request of the same script takes without the partition.
  */
 waits: boolean,
 /**
- * For a read that missed a write which was acknowledged before it was sent: when its replica answered.
+ * If this is a stale read, the time at which the replica answered. A read is stale if it misses a write
+ * that was acknowledged before the read was sent.
  */
 staleAtMs: number | null,
 /**
- * True for a stale read after the partition has healed, by a client that had one before.
+ * True for a stale read sent after the partition has healed, by a client that already had a stale read.
  */
 isStillStale: boolean,
 /**
- * The node that answered. Only a comparison fills this field and the following ones.
+ * The index of the replica that answered. Only a comparison fills this field and the following ones.
  */
 replica: number | null,
 /**
- * True for a refusal or an abort.
+ * True if the request was refused or aborted.
  */
 isRefusal: boolean, gaveUpMs: number | null,
 /**
- * True if it waits for the end of the faults.
+ * True if the request could not be answered, or not as soon, had the faults not ended.
  */
 awaitsEnd: boolean,
 };
 
 /**
- * One run in the figure. Times are milliseconds of the figure; what happens after its end is left out.
+ * One of the figure's three runs. Times are milliseconds since the start of the figure, and events after its
+ * end are left out.
  */
 export type BandsPanel = {
 /**
@@ -267,15 +272,15 @@ export type BandsPanel = {
  */
 id: string,
 /**
- * The same run as a link of the playground.
+ * A share link that opens this run in the playground.
  */
 link: string,
 /**
- * For each replica, its values one after the other.
+ * For each replica, the values that it holds, in time order.
  */
 bands: Array<Array<BandsHeld>>,
 /**
- * One for each call of the script, in its order.
+ * The outcome of each request, in the order of the script.
  */
 operations: Array<BandsOperation>,
 /**
@@ -283,7 +288,7 @@ operations: Array<BandsOperation>,
  */
 agreements: Array<number>, ending: BandsEnding,
 /**
- * Where replicas differ at the end: the one that differs from both others.
+ * If the replicas differ at the end, the index of one whose value differs from both others.
  */
 oddReplica: number | null,
 };
@@ -295,49 +300,50 @@ export type BandsPartition = { replica: number, fromMs: number, toMs: number,
 };
 
 /**
- * A branch.
+ * A branch of the timeline. A new branch starts when the user rewinds and takes a different action.
  */
 export type BranchView = {
 /**
- * Its number.
+ * The id of the branch; the original run is branch 0.
  */
 id: number,
 /**
- * The branch it leaves.
+ * The id of the branch from which this one forks; `None` for the original run.
  */
 parent: number | null,
 /**
- * After how many actions it leaves.
+ * The number of actions that the branch shares with its parent.
  */
 at: number,
 /**
- * The number of actions along it, those before the fork included.
+ * The number of actions on the branch, including those before the fork.
  */
 length: number,
 /**
- * The clock at its end.
+ * The simulated time at the end of the branch, in milliseconds.
  */
 endMs: number,
 };
 
 /**
- * One search, for one worker.
+ * One search with one event budget, which one web worker runs.
  */
 export type BudgetLevel = {
 /**
- * The number of events of each kind.
+ * For each kind of event, the most that a run of this search may contain.
  */
 budget: Array<[string, number]>,
 /**
- * Its seed, if workers run the same random search with a seed each.
+ * The search's own seed, if several workers run the same randomised search with different seeds.
  */
 seed: number | null,
 /**
- * The request's lines.
+ * The options of the search, one per line.
  */
 request: string,
 /**
- * The indices of the levels whose runs are all runs of this one, itself included.
+ * The indices in `SearchPlan::levels` of the searches whose runs this search includes, itself among
+ * them.
  */
 covers: Array<number>,
 };
@@ -436,7 +442,7 @@ items: Array<Item>,
 };
 
 /**
- * An invariant's state.
+ * Whether an invariant has been violated up to the current step.
  */
 export type CheckState = {
 /**
@@ -444,7 +450,7 @@ export type CheckState = {
  */
 id: string,
 /**
- * When and why it became false.
+ * When and why the invariant was violated; `None` if it has held so far.
  */
 violated: ViolationView | null,
 };
@@ -464,74 +470,74 @@ when: string,
 };
 
 /**
- * A client.
+ * A client at the current step.
  */
 export type ClientFrame = {
 /**
- * Its letter.
+ * The client's name, a letter such as `A`.
  */
 name: string,
 /**
- * The node it asks next.
+ * The node to which the client will send its next request.
  */
 contact: number,
 /**
- * The operation that it waits for.
+ * The client's pending operation; `None` if the client is idle.
  */
 open: OpenFrame | null,
 /**
- * Its last operation that ended.
+ * The client's latest operation that was answered or abandoned.
  */
 last: LastFrame | null,
 };
 
 /**
- * A field with another value, which is empty where the field does not exist.
+ * A field whose value changed. `old` is empty if the field was added, and `new` is empty if it was removed.
  */
 export type CodeChange = {
 /**
- * As the page asks for the step that changed it.
+ * The field's identifier, which the page passes as `field` to search for the step that changed it.
  */
 name: string,
 /**
- * The name as it is shown.
+ * The field's name for display.
  */
 label: string, old: string, new: string,
 };
 
 /**
- * A condition. Columns count code points from one, and the end is exclusive.
+ * An evaluated condition and its source range. Columns count code points from 1, and the end is exclusive.
  */
 export type CodeCondition = { line: number, column: number, endLine: number, endColumn: number, holds: boolean, detail: string | null, rule: CodeRule | null,
 };
 
 /**
- * An effect, a choice or a printed text.
+ * A side effect of a handler: a message, a timer change, a nondeterministic choice or printed text.
  */
 export type CodeEffect = { kind: "send" | "broadcast" | "reply" | "redirect"
             | "set-timer" | "stop-timer" | "choice" | "print", text: string,
 /**
- * The receiver, the timer's duration, or the options.
+ * The receiver of a message, the duration of a timer, or the options of a choice.
  */
 detail: string | null,
 };
 
 /**
- * A field of the node after the step.
+ * A field of the acting node, with its value after the step.
  */
 export type CodeField = {
 /**
- * As the page asks for the step that changed it.
+ * The field's identifier, which the page passes as `field` to search for the step that changed it.
  */
 name: string,
 /**
- * The name as it is shown.
+ * The field's name for display.
  */
 label: string, value: string,
 };
 
 /**
- * The index of a trace, and that of a line in it.
+ * The executed line to highlight: an index into `traces`, and an index into that trace's `lines`.
  */
 export type CodeFocus = { trace: number, position: number,
 };
@@ -543,36 +549,36 @@ export type CodeFunction = { name: string, line: number, endLine: number,
 };
 
 /**
- * One execution of a line.
+ * One execution of a source line, with its variables, conditions and effects.
  */
 export type CodeLine = { line: number, endLine: number, depth: number, skipped: number, kind: "def" | "branch" | "loop" | "assert" | "return" | "statement", taken: boolean | null, value: string | null, variables: Array<Field>, witnesses: Array<Field>, conditions: Array<CodeCondition>, calls: Array<number>, rules: Array<CodeRule>, changes: Array<CodeChange>, effects: Array<CodeEffect>, error: string | null,
 };
 
 /**
- * A rule that was asked for.
+ * A protocol rule that the code consulted, and whether the rule was switched on.
  */
 export type CodeRule = { id: string, on: boolean,
 };
 
 /**
- * The result of a search for a line or a change.
+ * The result of searching the run for a step that executes a given line or changes a given field.
  */
 export type CodeSearch = "found" | "not-found" | "limit" | "no-code";
 
 /**
- * A part of a line that is highlighted. Columns are as in [`CodeCondition`].
+ * A token for syntax highlighting. Columns count code points from 1, and the end is exclusive.
  */
 export type CodeToken = { kind: "keyword" | "string" | "comment", line: number, column: number, endColumn: number,
 };
 
 /**
- * One call of a handler, or of an invariant or liveness property.
+ * The execution trace of one call of a handler, an invariant or a liveness property.
  */
 export type CodeTrace = { kind: "handler" | "invariant", node: number | null, name: string, lines: Array<CodeLine>, isAbridged: boolean,
 };
 
 /**
- * What a step ran, and what it did.
+ * The debugger's view of one step: the code that ran, and its effects.
  */
 export type CodeView = { step: number, search: CodeSearch | null,
 /**
@@ -580,15 +586,15 @@ export type CodeView = { step: number, search: CodeSearch | null,
  */
 searched: number,
 /**
- * A built-in protocol has none, and no traces.
+ * The model's source code; `None` for a protocol implemented in Rust, which has no traces either.
  */
 source: string | null, functions: Array<CodeFunction>,
 /**
- * Empty unless the query asks for `tokens`.
+ * The tokens for syntax highlighting; empty unless the query sets `tokens`.
  */
 tokens: Array<CodeToken>,
 /**
- * The handlers, then the properties that are violated at this step.
+ * The traces of the handlers that ran, followed by those of the properties violated at this step.
  */
 traces: Array<CodeTrace>, focus: CodeFocus | null,
 /**
@@ -612,11 +618,29 @@ text: string,
 };
 
 /**
- * The present moment.
+ * A run in every form that people and programs read.
+ */
+export type Counterexample = {
+/**
+ * Its text.
+ */
+text: string,
+/**
+ * Its link.
+ */
+link: string,
+/**
+ * Its actions, each as a line of the scenario.
+ */
+lines: Array<Phrase>,
+};
+
+/**
+ * The current position in the timeline.
  */
 export type CursorView = {
 /**
- * The branch.
+ * The id of the current branch.
  */
 branch: number,
 /**
@@ -624,11 +648,11 @@ branch: number,
  */
 index: number,
 /**
- * The number of actions along the branch.
+ * The total number of actions on the current branch.
  */
 length: number,
 /**
- * The page's clock.
+ * The playback time in simulated milliseconds, which may lie between two actions.
  */
 nowMs: number,
 /**
@@ -638,46 +662,109 @@ branches: number,
 };
 
 /**
- * The present step of a design.
+ * The description of a protocol: the page and the command line learn all they show from here.
+ */
+export type Descriptor = {
+/**
+ * The name in scenarios, links and on the command line.
+ */
+id: string,
+/**
+ * The name people read.
+ */
+title: string,
+/**
+ * The paper it follows.
+ */
+source: string,
+/**
+ * The strongest consistency that it promises with all rules on, and when it answers; one
+ * sentence.
+ */
+guarantee: string,
+/**
+ * The word for a period of leadership: term, ballot or view.
+ */
+period: string,
+/**
+ * The number of nodes of a scenario that names none.
+ */
+nodes_default: number,
+/**
+ * The fewest and the most nodes.
+ */
+nodes_range: [number, number],
+/**
+ * The kinds of message. Append only: links hold the index.
+ */
+messages: Array<MessageKind>,
+/**
+ * The timers. Append only.
+ */
+timers: Array<TimerKind>,
+/**
+ * The commands of an operator. Append only.
+ */
+commands: Array<CommandKind>,
+/**
+ * The rules that its proof needs. Append only.
+ */
+rules: Array<Rule>,
+/**
+ * The invariants checked after every action. Append only.
+ */
+invariants: Array<Invariant>,
+/**
+ * The adjustable quantities. Append only.
+ */
+settings: Array<Setting>,
+/**
+ * The operations a client may call.
+ */
+operations: Array<OperationKind>,
+};
+
+/**
+ * The actions, choices, printed output and ghost variables of a Python model at the current step.
  */
 export type DesignView = {
 /**
- * Each node's declared role, or an empty text.
+ * The declared role of each node; an empty string for a node without one.
  */
 roles: Array<string>,
 /**
- * The node and the command of each action that would have an effect.
+ * The enabled actions, each as a node and the index of a command.
  */
 actions: Array<[number, number]>,
 /**
- * The outcomes of the last step's calls of `choose`.
+ * The values that `choose` returned during the last step.
  */
 chosen: Array<string>,
 /**
- * The lines that recent steps have printed, each with its step, the oldest first.
+ * The lines printed by recent steps as pairs of step and text, oldest first.
  */
 printed: Array<[number, string]>,
 /**
- * The ghost variables.
+ * The ghost variables, which record history for the checker and belong to no node.
  */
 ghost: Array<Field>,
 /**
- * The nodes to blame for what the last step has violated.
+ * The nodes responsible for the violation in the last step; empty if that step violated nothing.
  */
 blamed: Array<number>,
 /**
- * Each node's next choice in its first `on_start`, while nothing else has happened.
+ * For each node, the next undecided `choose` in its first `on_start`. Empty once the run has started.
  */
 initial: Array<OpenChoice>,
 };
 
 export type DrawnStep = { transaction: number, kind: StepKind, key: number | null, text: string,
 /**
- * The transaction whose version it reads or writes.
+ * The transaction that wrote the version which this step reads or writes.
  */
 writer: number,
 /**
- * True for a read of another version than the newest.
+ * True if this step reads a version that is older than the row's newest.
  */
 old: boolean,
 };
@@ -693,23 +780,23 @@ program: string,
 };
 
 /**
- * An expectation of the scenario.
+ * An `expect` line of the scenario, with its result.
  */
 export type ExpectationView = {
 /**
- * After how many actions it is checked.
+ * The step at which the expectation is checked.
  */
 index: number,
 /**
- * As it is written.
+ * The expectation in scenario syntax.
  */
 text: string,
 /**
- * True if it is met; `None` where the present moment has not reached it.
+ * True if the expectation is met; `None` if the cursor has not reached it or it is not checked yet.
  */
 ok: boolean | null,
 /**
- * The fact in its place.
+ * If the expectation is not met, a description of the actual state.
  */
 why: string | null,
 };
@@ -837,23 +924,23 @@ count: number,
 };
 
 /**
- * The files of a folder that make its history.
+ * The files of a folder that together hold one recorded history.
  */
 export type HistoryFiles = {
 /**
- * The name to show.
+ * The name under which the page shows the history: a path, or a pattern for several files.
  */
 name: string,
 /**
- * The indices of the files, in the order in which they are read.
+ * The indices of the files in the given list of paths, in the order in which to read them.
  */
 indices: Array<number>,
 /**
- * The text that follows each file.
+ * The text to append to each file when the files are concatenated.
  */
 separator: string,
 /**
- * Sentences on the runs and files that are left out.
+ * Messages that tell the user which test runs and files of the folder are not checked.
  */
 omitted: Array<Phrase>,
 };
@@ -893,15 +980,15 @@ length: number,
 };
 
 /**
- * A node now and before the last action.
+ * A node's state before and after the last action, for the inspector.
  */
 export type Inspection = {
 /**
- * Now.
+ * The node's state at the current step.
  */
 now: NodeView,
 /**
- * Before; `None` at the beginning.
+ * The node's state at the previous step; `None` at step 0.
  */
 before: NodeView | null,
 };
@@ -947,49 +1034,49 @@ task: Task,
 };
 
 /**
- * A search that is known to find what a rule prevents.
+ * A search that is known to find a counterexample when a certain protocol rule is disabled.
  */
 export type KnownCounterexample = {
 /**
- * The entry of the table.
+ * The entry in the built-in table of known counterexamples.
  */
 entry: Hunt,
 /**
- * Its request as a filled form.
+ * The values of the search form that reproduce this search.
  */
 form: SearchForm,
 /**
- * Its scenario's lines without the protocol; the rules that are off share one.
+ * The scenario's lines after the `protocol` line, with all `without` lines merged into one.
  */
 header: Array<string>,
 /**
- * The goals of its request.
+ * The values of the search's `goal` options.
  */
 goals: Array<string>,
 /**
- * The operations and actions that its request allows; empty for the defaults.
+ * The client operations and other actions that the search may try; empty for the defaults.
  */
 offers: Array<string>,
 };
 
 /**
- * A message in words.
+ * The description of a message in flight.
  */
 export type LabelView = {
 /**
- * A few characters.
+ * A label of a few characters, to draw beside the message.
  */
 short: string,
 /**
- * Everything in it.
+ * All fields of the message, with their values.
  */
 fields: Array<Field>,
 /**
- * The name of its kind.
+ * The name of the message's type, such as `RequestVote`.
  */
 kind: string,
 /**
- * The term, ballot, view or version that it is about; zero where it is about none.
+ * The term, ballot, view or version that the message refers to; zero if it refers to none.
  */
 period: number,
 };
@@ -1106,21 +1193,21 @@ cycle: [number, number] | null,
 };
 
 /**
- * A text in several languages.
+ * A text in English and Chinese. Either version may be missing.
  */
 export type LanguageWords = {
 /**
- * English.
+ * The English text.
  */
 en: string | null,
 /**
- * Simplified Chinese.
+ * The text in Simplified Chinese.
  */
 zh: string | null,
 };
 
 /**
- * The loop of the present branch.
+ * The loop of a liveness counterexample on the current branch.
  */
 export type Lasso = {
 /**
@@ -1128,37 +1215,38 @@ export type Lasso = {
  */
 start: number,
 /**
- * The step whose state is that of `start` again. It is `start` at a dead end.
+ * The step at which the state is the same as at `start` again. Equal to `start` if the run ends in a
+ * state with no possible action.
  */
 end: number,
 /**
- * The liveness property that fails; empty if none does.
+ * The function name of the violated liveness property; empty if none is violated.
  */
 property: string,
 /**
- * Its docstring.
+ * The docstring of the violated property, on one line.
  */
 text: string,
 /**
- * The nodes at which it fails.
+ * The nodes at which the property does not hold.
  */
 blamed: Array<number>,
 };
 
 /**
- * An operation that ended.
+ * A client operation that was answered or abandoned.
  */
 export type LastFrame = {
 /**
- * The operation.
+ * The operation in scenario syntax, such as `put x 1`.
  */
 text: string,
 /**
- * The action in a few characters.
+ * The operation abbreviated to a few characters.
  */
 brief: string,
 /**
- * The result; `None` where the client gave up.
+ * The operation's result; `None` if the client gave up.
  */
 outcome: string | null,
 };
@@ -1168,7 +1256,7 @@ outcome: string | null,
  */
 export type LastView = {
 /**
- * The action in one line; empty at the beginning.
+ * A one-line description of the action; empty at step 0.
  */
 text: string,
 /**
@@ -1176,11 +1264,11 @@ text: string,
  */
 touched: number | null,
 /**
- * The rules that decided something.
+ * The ids of the protocol rules that affected the action.
  */
 applied: Array<string>,
 /**
- * The rules that would have, had they not been switched off.
+ * The ids of the switched-off rules that would otherwise have affected the action.
  */
 missed: Array<string>,
 /**
@@ -1188,11 +1276,11 @@ missed: Array<string>,
  */
 refused: string | null,
 /**
- * The messages sent.
+ * The ids of the messages that the action sent.
  */
 sent: Array<number>,
 /**
- * The invariants that became false.
+ * The ids of the invariants that the action violated.
  */
 violated: Array<string>,
 };
@@ -1292,7 +1380,7 @@ of: number,
 };
 
 /**
- * The costs and results of a run so far.
+ * Message, operation, latency and staleness totals of a run up to the current step.
  */
 export type MetricsView = {
 /**
@@ -1300,49 +1388,49 @@ export type MetricsView = {
  */
 messages: number,
 /**
- * Operations called.
+ * The number of operations that clients have invoked.
  */
 called: number,
 /**
- * Operations answered.
+ * The number of operations that have received a response.
  */
 answered: number,
 /**
- * The messages, one after the other, on the ways from calls to answers, summed.
+ * The number of message hops from invocation to response, summed over the answered operations.
  */
 hops: number,
 /**
- * The time from calls to answers, summed, in milliseconds.
+ * The time from invocation to response in milliseconds, summed over the answered operations.
  */
 latencyMs: number,
 /**
- * Reads that could be judged.
+ * The number of answered reads that could be checked for staleness.
  */
 reads: number,
 /**
- * Those that missed a write acknowledged before them.
+ * The number of reads that missed a write which was acknowledged before the read was invoked.
  */
 stale: number,
 /**
- * The most writes that one read was behind.
+ * The largest number of writes by which a single read was out of date.
  */
 behindMost: number,
 };
 
 /**
- * A rule that is off, or was, and what it would have decided.
+ * A rule that was switched off during actions that it would otherwise have affected.
  */
 export type MissedView = {
 /**
- * The rule.
+ * The id of the rule.
  */
 rule: string,
 /**
- * The number of times it would have applied.
+ * The number of actions that the rule would have affected.
  */
 count: number,
 /**
- * The last actions at which it would have, counted from one.
+ * The 1-based numbers of the last few actions that the rule would have affected, in ascending order.
  */
 at: Array<number>,
 };
@@ -1367,75 +1455,75 @@ form: string,
 };
 
 /**
- * The entry or value of a node's latest period.
+ * A node's log entry or value with the highest term, ballot or view.
  */
 export type Newest = {
 /**
- * Its text.
+ * The text of the entry or value; empty if the value is missing.
  */
 text: string,
 /**
- * The term, ballot or view in which it was made.
+ * The term, ballot or view in which the entry or value was created.
  */
 period: number,
 };
 
 /**
- * The next action.
+ * The action that playback will apply next.
  */
 export type NextView = {
 /**
- * When.
+ * The simulated time of the action, in milliseconds.
  */
 atMs: number,
 /**
- * In one line, as [`LastView::text`] will say it.
+ * A one-line description of the action, the same as [`LastView::text`] after it is applied.
  */
 text: string,
 /**
- * The message that arrives.
+ * The id of the delivered message; `None` unless the action is a delivery.
  */
 message: number | null,
 /**
- * The node whose timer runs out.
+ * The node whose timer fires; `None` unless the action is a timeout.
  */
 node: number | null,
 };
 
 /**
- * A node.
+ * A node at the current step.
  */
 export type NodeFrame = {
 /**
- * Its name.
+ * The node's name, such as `n1`.
  */
 name: string,
 /**
- * Its status.
+ * Whether the node is up, paused or crashed.
  */
 status: Status,
 /**
- * True if its writes are held back.
+ * True if the node's disk writes are held back, so that they are not durable yet.
  */
 diskHeld: boolean,
 /**
- * The time on its clock.
+ * The time on the node's local clock, in milliseconds.
  */
 clockMs: number,
 /**
- * Its clock's rate per mille.
+ * The rate of the node's clock in thousandths; 1000 is the normal rate.
  */
 clockRate: number,
 /**
- * Its running timers.
+ * The node's running timers.
  */
 timers: Array<TimerFrame>,
 /**
- * Its state.
+ * The node's protocol state, such as its role, fields and logs.
  */
 view: NodeView,
 /**
- * What it shows as a dot, in a cluster that is too large for tiles.
+ * The node's newest value, which is shown when the cluster is so large that nodes are drawn as dots.
  */
 newest: Newest | null,
 };
@@ -1479,19 +1567,19 @@ data: Array<Field>,
 };
 
 /**
- * Narration.
+ * A note: a piece of narration that is attached to a step of the run.
  */
 export type NoteView = {
 /**
- * After how many actions it begins.
+ * The step from which the note is shown.
  */
 index: number,
 /**
- * In English.
+ * The note's English text.
  */
 en: string | null,
 /**
- * In Chinese.
+ * The note's Chinese text.
  */
 zh: string | null,
 };
@@ -1501,41 +1589,42 @@ zh: string | null,
  */
 export type OpenChoice = {
 /**
- * The node that chooses.
+ * The node that calls `choose`.
  */
 node: number,
 /**
- * The line of the source that has the call.
+ * The text of the source line that contains the call.
  */
 code: string,
 /**
- * The outcomes to set before this one: those that were picked, and those of `random` between them.
+ * The outcomes that must be fixed before this choice: the user's earlier picks, and the results of any
+ * `random` calls between them.
  */
 earlier: Array<number>,
 /**
- * The first of its outcomes, in words.
+ * The options as text. If there are many, only the first ones are listed.
  */
 options: Array<string>,
 /**
- * The number of all its outcomes.
+ * The total number of options, including those not listed in `options`.
  */
 count: number,
 };
 
 /**
- * An operation that a client waits for.
+ * A client operation that has no response yet.
  */
 export type OpenFrame = {
 /**
- * Its id in the history.
+ * The operation's id in the run's history.
  */
 id: number,
 /**
- * The operation.
+ * The operation in scenario syntax, such as `put x 1`.
  */
 text: string,
 /**
- * The action in a few characters.
+ * The operation abbreviated to a few characters.
  */
 brief: string,
 };
@@ -1555,39 +1644,39 @@ parts: Array<string>,
 };
 
 /**
- * A client operation along a branch.
+ * A client operation, with the steps and times of its invocation and response.
  */
 export type OperationView = {
 /**
- * The client.
+ * The client that invoked the operation.
  */
 client: number,
 /**
- * The operation.
+ * The operation in scenario syntax, such as `put x 1`.
  */
 text: string,
 /**
- * After how many actions it was called.
+ * The step at which the operation was invoked.
  */
 callIndex: number,
 /**
- * When it was called.
+ * The simulated time of the invocation, in milliseconds.
  */
 callMs: number,
 /**
- * After how many actions it returned.
+ * The step at which the response arrived; `None` if there is no response.
  */
 returnIndex: number | null,
 /**
- * When it returned.
+ * The simulated time of the response, in milliseconds; `None` if there is no response.
  */
 returnMs: number | null,
 /**
- * The result.
+ * The operation's result; `None` if there is no response.
  */
 outcome: string | null,
 /**
- * After how many actions the client gave up.
+ * The step at which the client gave up waiting; `None` if it did not.
  */
 gaveUpIndex: number | null,
 };
@@ -1603,19 +1692,20 @@ export type Pace = "by-time" | "by-hand" | "at-random";
 export type Phrase = string | { english: string };
 
 /**
- * A rule that would have kept a promise.
+ * A switched-off rule that would have prevented the violation of an invariant.
  */
 export type PreventionView = {
 /**
- * The rule.
+ * The id of the rule.
  */
 rule: string,
 /**
- * After how many actions it must be on.
+ * The step at which the rule must be switched on to prevent the violation.
  */
 from: number,
 /**
- * The action at which it would have applied; `None` where it decides what a crash leaves.
+ * The 1-based number of the action that the rule would have affected; `None` for a rule that determines
+ * which state survives a crash.
  */
 at: number | null,
 };
@@ -1647,16 +1737,16 @@ verdict: string,
 };
 
 /**
- * A protocol's text as it was read.
+ * The result of parsing a Python model's source code, for the editor.
  */
 export type ProtocolText = {
 /**
- * The first thing that is wrong with it; `None` where it can run.
+ * The first error in the source code; `None` if the code can run.
  */
 problem: TextProblem | null,
 /**
- * The names in the text and in the language, for completion; empty while there is a problem, so that an
- * editor goes on with those of before.
+ * The names defined by the source code and by the language, for completion. Empty if there is an error,
+ * in which case the editor keeps the names that it had.
  */
 names: Array<Name>,
 };
@@ -1729,7 +1819,7 @@ size: number,
  */
 export type ReadsAfter = {
 /**
- * That time in milliseconds.
+ * The time from the write's acknowledgement to the start of the read, in milliseconds.
  */
 waitMs: number,
 /**
@@ -1737,7 +1827,7 @@ waitMs: number,
  */
 reads: number,
 /**
- * The number of stale ones among them.
+ * The number of answered reads that missed the write.
  */
 stale: number,
 };
@@ -1791,7 +1881,7 @@ protects: Array<string>,
 };
 
 /**
- * The state of a rule.
+ * Whether a protocol rule is switched on at the current step.
  */
 export type RuleState = {
 /**
@@ -1799,56 +1889,58 @@ export type RuleState = {
  */
 id: string,
 /**
- * True if it holds, at some node at least.
+ * True if the rule is switched on for the cluster, apart from the nodes in `off_at`.
  */
 on: boolean,
 /**
- * The nodes that do not keep it although it holds elsewhere.
+ * The individual nodes at which the rule is switched off; empty if `on` is false.
  */
 offAt: Array<number>,
 };
 
 export type ScheduleVerdict = {
 /**
- * In a word or two; empty while there is nothing to say.
+ * The verdict in a word or two, such as "lost update"; empty while there is no verdict.
  */
 name: string,
 /**
- * An anomaly's name in Adya's terms.
+ * The anomaly's class in Adya's terminology, such as G1c; empty without a named anomaly.
  */
 class: string,
 /**
- * The reason, or the caption of the edges.
+ * The explanation of the verdict, or the caption for `edges`.
  */
 why: string,
 /**
- * `bad` for an anomaly or a deadlock that lasts, `settled` only if serializability holds.
+ * `bad` for an anomaly or an unresolved deadlock, `settled` if the schedule is serializable, and else
+ * `open`.
  */
 state: CellState,
 /**
- * The edges of a dependency cycle or a deadlock, each from the transaction `at`.
+ * The edges of a dependency cycle or a deadlock. Each cell's `at` is the transaction that the edge
+ * leaves.
  */
 edges: Array<Cell>,
 };
 
 /**
- * The fields of the form.
+ * The values of the search form. Numbers typed by the user stay strings until the request is parsed.
  */
 export type SearchForm = {
 /**
- * `violation`, `leaders`, `candidates`, `expect`, or `property` and a property's word.
+ * What to search for: `violation`, `leaders`, `candidates`, `expect`, or `property NAME`.
  */
 goal: string,
 /**
- * The goals of `expect`, one a line.
+ * The goals to search for if `goal` is `expect`, one per line.
  */
 goalText: string,
 /**
- * The number of events of each kind.
+ * For each kind of event, such as crashes or timeouts, the most that a run may contain.
  */
 budget: Array<[string, number]>,
 /**
- * The allowed operations and actions, one a line.
+ * The client operations and other actions that the search may try, one per line.
  */
 offers: string,
 /**
@@ -1856,7 +1948,7 @@ offers: string,
  */
 silent: Array<string>,
 /**
- * The reductions that are off.
+ * The names of the state-space reductions that are disabled.
  */
 off: Array<string>,
 /**
@@ -1872,11 +1964,11 @@ isTimely: boolean,
  */
 isOnly: boolean,
 /**
- * The length of a wait, in milliseconds.
+ * How much time a wait action lets pass, in milliseconds.
  */
 waitMs: string,
 /**
- * The strategy's word.
+ * The name of the search strategy, such as `depth`, `random` or `swarm`.
  */
 search: string,
 /**
@@ -1884,11 +1976,11 @@ search: string,
  */
 seed: string,
 /**
- * The most states of each search.
+ * The maximum number of states that each search visits.
  */
 states: string,
 /**
- * The most actions of a run; empty for no limit.
+ * The maximum number of actions in a run; empty for no limit.
  */
 depth: string,
 };
@@ -1936,7 +2028,7 @@ reductions: Array<string>,
 };
 
 /**
- * The searches that a form asks for.
+ * The searches to run for a filled search form.
  */
 export type SearchPlan = {
 /**
@@ -1944,7 +2036,7 @@ export type SearchPlan = {
  */
 levels: Array<BudgetLevel>,
 /**
- * The reductions that were switched off.
+ * The names of the state-space reductions that the form disables.
  */
 off: Array<string>,
 /**
@@ -2000,32 +2092,32 @@ isSampled: boolean,
 };
 
 /**
- * An error as the page shows it.
+ * An error that a session returns to the page.
  */
 export type SessionError = {
 /**
- * `text`, `link`, `refused`, `bound`; `protocol` or `part` for code to be fetched; `module` for a
- * file that `addModule` must be given.
+ * The category: `text`, `link`, `refused`, `bound` or `edit`; `protocol` or `part` if code must be
+ * fetched first; `module` if a file must first be passed to `addModule`.
  */
 kind: string,
 /**
- * A stable word for the reason, for translation.
+ * A stable identifier of the cause, by which the page can look up a translation.
  */
 code: string,
 /**
- * One sentence that says what, where and what was expected.
+ * One sentence that says what is wrong, where, and what was expected.
  */
 message: string,
 /**
- * The line of a text, from one.
+ * The 1-based line of the error in the scenario or source code; `None` if the error has no location.
  */
 line: number | null,
 /**
- * The column of a text, from one.
+ * The 1-based column of the error; `None` if the error has no location.
  */
 column: number | null,
 /**
- * The SQL of a link that does not open, for the editor.
+ * If a link fails to open and contains an SQL script, that script, so that the editor can still show it.
  */
 sql?: string,
 };
@@ -2058,21 +2150,21 @@ range: SettingRange,
 export type SettingRange = { "number": [number, number] } | { "choice": Array<string> };
 
 /**
- * A setting's value.
+ * The value of one protocol setting.
  */
 export type SettingValue = {
 /**
- * The setting.
+ * The id of the setting.
  */
 id: string,
 /**
- * Its value as a word.
+ * The setting's value in scenario syntax.
  */
 value: string,
 };
 
 /**
- * The network and the workload of a run, each value as its field shows it.
+ * The network and workload settings of a run, formatted for the fields of the settings panel.
  */
 export type Setup = {
 /**
@@ -2080,7 +2172,7 @@ export type Setup = {
  */
 delayLow: string,
 /**
- * The longest.
+ * The longest delay of a message, in milliseconds.
  */
 delayHigh: string,
 /**
@@ -2100,11 +2192,11 @@ ordered: boolean,
  */
 workload: string,
 /**
- * The shortest rest of a client between two operations, in milliseconds.
+ * The shortest pause of a client between two operations, in milliseconds.
  */
 restLow: string,
 /**
- * The longest.
+ * The longest pause of a client between two operations, in milliseconds.
  */
 restHigh: string,
 };
@@ -2113,69 +2205,6 @@ restHigh: string,
  * The drawing of a role. Append only.
  */
 export type Shape = "plain" | "double" | "dashed" | "dotted";
-
-/**
- * The description of a protocol: the page and the command line learn all they show from here.
- */
-export type Descriptor = {
-/**
- * The name in scenarios, links and on the command line.
- */
-id: string,
-/**
- * The name people read.
- */
-title: string,
-/**
- * The paper it follows.
- */
-source: string,
-/**
- * The strongest consistency that it promises with all rules on, and when it answers; one
- * sentence.
- */
-guarantee: string,
-/**
- * The word for a period of leadership: term, ballot or view.
- */
-period: string,
-/**
- * The number of nodes of a scenario that names none.
- */
-nodes_default: number,
-/**
- * The fewest and the most nodes.
- */
-nodes_range: [number, number],
-/**
- * The kinds of message. Append only: links hold the index.
- */
-messages: Array<MessageKind>,
-/**
- * The timers. Append only.
- */
-timers: Array<TimerKind>,
-/**
- * The commands of an operator. Append only.
- */
-commands: Array<CommandKind>,
-/**
- * The rules that its proof needs. Append only.
- */
-rules: Array<Rule>,
-/**
- * The invariants checked after every action. Append only.
- */
-invariants: Array<Invariant>,
-/**
- * The adjustable quantities. Append only.
- */
-settings: Array<Setting>,
-/**
- * The operations a client may call.
- */
-operations: Array<OperationKind>,
-};
 
 /**
  * The status of a node.
@@ -2240,31 +2269,14 @@ enables: boolean,
 };
 
 /**
- * A run in every form that people and programs read.
- */
-export type Counterexample = {
-/**
- * Its text.
- */
-text: string,
-/**
- * Its link.
- */
-link: string,
-/**
- * Its actions, each as a line of the scenario.
- */
-lines: Array<Phrase>,
-};
-
-/**
- * A version or a lock of one row, between two columns.
+ * The lifetime of one version of a row, or of one lock, as a range of columns. `to` is `None` while it
+ * lasts.
  */
 export type Stretch = { transaction: number, key: number, text: string, from: number, to: number | null, state: CellState,
 };
 
 /**
- * The results of all runs.
+ * The latency and staleness measurements, collected over all seeds.
  */
 export type Survey = {
 /**
@@ -2272,11 +2284,11 @@ export type Survey = {
  */
 writesMs: Array<number>,
 /**
- * The latencies of the answered reads that followed at once, sorted.
+ * The latencies in milliseconds of the answered reads that began right after the write, sorted.
  */
 readsMs: Array<number>,
 /**
- * The reads, by the time since the write was acknowledged.
+ * The counts of reads and stale reads, for each delay after the write's acknowledgement.
  */
 staleness: Array<ReadsAfter>,
 };
@@ -2287,19 +2299,38 @@ staleness: Array<ReadsAfter>,
 export type Task = { "lesson": Lesson } | { "challenge": Challenge } | { "exercise": Exercise };
 
 /**
- * Something wrong with a text.
+ * The facts that the `#:` lines of source code give.
+ */
+export type TaskMarks = {
+/**
+ * True if the source code is a task, or what is left of one.
+ */
+isTask: boolean,
+/**
+ * The checksum, which only the students' version has. It identifies the task.
+ */
+checksum: string | null,
+/**
+ * The start and the end of the text between each `#: solution` or `#: answer` and its `#: end`, without
+ * the last line break. They count UTF-16 units, as JavaScript's strings do.
+ */
+gaps: Array<[number, number]>,
+};
+
+/**
+ * An error at a position in source code.
  */
 export type TextProblem = {
 /**
- * The line, from one.
+ * The 1-based line of the error.
  */
 line: number,
 /**
- * The column, from one.
+ * The 1-based column of the error.
  */
 column: number,
 /**
- * The problem and its remedy.
+ * A description of the error and how to fix it.
  */
 message: Phrase,
 };
@@ -2309,19 +2340,20 @@ message: Phrase,
  */
 export type TimerFrame = {
 /**
- * Its number.
+ * The timer's index in the protocol's list of timers.
  */
 timer: number,
 /**
- * Its name.
+ * The timer's name, such as `election`.
  */
 name: string,
 /**
- * The whole time that it runs, on the node's clock.
+ * The timer's full duration, in milliseconds of the node's local clock.
  */
 spanMs: number,
 /**
- * When it is due; `None` where the clock stands still.
+ * The simulated time at which the timer fires, in milliseconds; `None` if the node's clock is
+ * stopped.
  */
 dueMs: number | null,
 };
@@ -2346,19 +2378,20 @@ text: string,
 export type Tone = "append" | "vote" | "client" | "control";
 
 /**
- * A schedule, ready to be drawn. A column is a step, or a whole statement of SQL, counted from 1.
+ * A schedule of transactions, ready to be drawn. Each column is one step, or one whole SQL statement.
+ * Columns are numbered from 1.
  */
 export type VersionsView = { titles: Array<string>, keys: Array<string>, steps: Array<DrawnStep>,
 /**
- * The columns of the whole branch, so that nothing moves while it plays.
+ * The number of columns at the end of the branch, so that the layout stays fixed during playback.
  */
 columns: number,
 /**
- * The newest version of each row over time; an `open` or `gone` one is not committed.
+ * The newest version of each row over time. A version in the state `open` or `gone` is uncommitted.
  */
 versions: Array<Stretch>, locks: Array<Stretch>, gauge: Array<Cell>, verdict: ScheduleVerdict,
 /**
- * The name of each level, with the verdict on the same interleaving as its note.
+ * One cell per isolation level shown: its name, and as the note the verdict on this interleaving there.
  */
 levels: Array<Cell>, level: number,
 };
@@ -2368,34 +2401,34 @@ levels: Array<Cell>, level: number,
  */
 export type ViolationView = {
 /**
- * After how many actions.
+ * The step at which the invariant became false.
  */
 index: number,
 /**
- * When.
+ * The simulated time of the violation, in milliseconds.
  */
 atMs: number,
 /**
- * Why.
+ * The explanation of the violation.
  */
 why: string,
 /**
- * If `why` ends with the values of variables: its beginning, and those values as the source
- * writes them.
+ * If `why` ends with a list of variable values: the text before that list, and the list as a string.
  */
 state: [string, string] | null,
 /**
- * The source code's own account of the violation, after the blamed nodes unless it begins with one.
+ * If `why` ends with the model's own explanation of the failure: that explanation, preceded by the
+ * responsible nodes if `why` names them separately. Otherwise empty.
  */
 account: Array<string>,
 };
 
 /**
- * The fewest further steps from one step to the violation.
+ * The smallest number of further steps that lead from one step of the run to the violation.
  */
 export type WhyDistance = {
 /**
- * The step.
+ * The step from which the distance is measured.
  */
 step: number,
 /**
@@ -2413,55 +2446,56 @@ isExact: boolean,
  */
 export type WhyEscape = {
 /**
- * The number of steps that it shares with the failing run.
+ * The number of initial steps that this run shares with the failing run.
  */
 from: number,
 /**
- * What is different, in a sentence or two.
+ * How this run differs from the failing run, in a sentence or two.
  */
 summary: Phrase,
 /**
- * The whole run as a scenario.
+ * The whole run as the text of a scenario.
  */
 text: string,
 };
 
 /**
- * A rise of the curve at one step.
+ * A step at which the chance of failure rises significantly.
  */
 export type WhyJump = {
 /**
- * The step.
+ * The step that raises the chance of failure.
  */
 step: number,
 /**
- * The share before it, in per cent.
+ * The percentage of random continuations that fail from just before the step.
  */
 before: number,
 /**
- * The share after it.
+ * The percentage of random continuations that fail from just after the step.
  */
 after: number,
 /**
- * What happens in it.
+ * A description of what happens in the step.
  */
 text: Phrase,
 };
 
 /**
- * A rule that was off.
+ * A protocol rule that was switched off in the failing run.
  */
 export type WhyMissingRule = {
 /**
- * The step at which it would have decided; in a stall, that may be after [`RunReport::length`].
+ * The step at which the rule would have applied. For a liveness violation, that may be after
+ * [`RunReport::length`].
  */
 step: number,
 /**
- * Its id.
+ * The rule's id.
  */
 rule: string,
 /**
- * Its statement.
+ * The sentence that states the rule.
  */
 text: Phrase,
 };
@@ -2475,20 +2509,20 @@ export type WhyReport = {
  */
 property: string,
 /**
- * The seed of the futures.
+ * The seed from which the random continuations are derived.
  */
 seed: number,
 /**
- * The present work: `reducing`, `sampling`, `searching` or `done`.
+ * The current phase of the analysis: `reducing`, `sampling`, `searching` or `done`.
  */
 phase: string,
 /**
- * The length of the shortest failing run so far.
+ * The number of steps of the shortest failing run found so far.
  */
 shortest: number,
 /**
- * The given run and, if that is long, its reduction. The first is the one to show first. Empty during
- * the reduction.
+ * The original run and, if that is long, its reduced version, in the order in which to show them. Empty
+ * during the reduction.
  */
 runs: Array<WhyRun>,
 };
@@ -2498,81 +2532,84 @@ runs: Array<WhyRun>,
  */
 export type WhyRun = {
 /**
- * False for the run that was given.
+ * True for the reduced run, and false for the original.
  */
 isReduced: boolean,
 /**
- * The step of the violation.
+ * The step at which the property is violated, which is the length of the analysed run.
  */
 length: number,
 /**
- * Why the property is false there.
+ * Why the property is false at the step of the violation.
  */
 reason: Phrase,
 /**
- * The result in a sentence or two.
+ * The headline of the explanation, in a sentence or two.
  */
 summary: Phrase,
 /**
- * The size of the sample: "400 random futures a step".
+ * The sample size in words, such as "400 random futures a step".
  */
 sample: Phrase,
 /**
- * What may happen in a future, and how long it is.
+ * A description of what may happen in a random continuation, and of how long one is.
  */
 faultModel: Phrase,
 /**
- * The steps that were sampled, in order: all of a short run, some of a long one.
+ * How many random continuations fail from each sampled step, in step order. All steps of a short run are
+ * sampled, and some of a long one.
  */
 curve: Array<WhyShare>,
 /**
- * The largest significant rises of the curve, in the order of their steps.
+ * The steps at which the chance of failure rises most, in step order.
  */
 jumps: Array<WhyJump>,
 /**
- * The step whose code to read first: that of the headline, if it names one.
+ * The step whose code the user should read first. It is the step in the headline, if that names one.
  */
 suspect: number,
 /**
- * The step from which every sampled future fails, if that is before the violation.
+ * The step from which all sampled continuations fail; `None` unless that is before the violation.
  */
 noEscapeFrom: number | null,
 /**
- * True if random futures almost never fail for most of the run.
+ * True if random continuations almost never fail from most steps of the run.
  */
 isRare: boolean,
 /**
- * For such a run, if it is short, the distances that are known so far, in the order of their steps.
+ * The smallest number of further steps to the violation, for each step measured so far, in step order.
+ * Empty unless the run is short and `is_rare` is true.
  */
 distances: Array<WhyDistance>,
 /**
- * What may happen in the search for those.
+ * A description of the events that the search for `distances` may take.
  */
 searchModel: Phrase,
 /**
- * The rules that were off, each at the step where it would have decided.
+ * The protocol rules that were switched off, each with the step at which it would have applied.
  */
 missingRules: Array<WhyMissingRule>,
 /**
- * The step of the largest jump, by the factor of its rise.
+ * The step at which the chance of failure rises by the largest factor; `None` without a significant
+ * rise.
  */
 turningStep: number | null,
 };
 
 /**
- * The futures of one step.
+ * How many random continuations from one step end in the violation.
  */
 export type WhyShare = {
 /**
- * The step.
+ * The step after which the continuations start.
  */
 step: number,
 /**
- * The number of futures that were run.
+ * The number of random continuations that were run.
  */
 futures: number,
 /**
- * The number of those that end in the violation.
+ * The number of continuations that ended in the violation.
  */
 failed: number,
 };
@@ -2592,15 +2629,15 @@ zh: string,
 };
 
 /**
- * A workload that the protocol can carry.
+ * A client workload that the protocol supports.
  */
 export type WorkloadView = {
 /**
- * Its name.
+ * The workload's name in scenario syntax.
  */
 id: string,
 /**
- * A description.
+ * A description of the workload for the user.
  */
 text: string,
 };

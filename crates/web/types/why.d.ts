@@ -13,15 +13,15 @@ export type CurveLabel = { at: number, text: string,
 };
 
 /**
- * A step with a mark of its own. Causes of the violation and decisive steps are relevant; of the other
- * steps, only faults are shown.
+ * A step that is drawn individually. It is *relevant* if it is in the causal past or is one of the axis's
+ * key steps. Of the other steps, only faults are drawn.
  */
 export type Event = { step: number, at: number, lane: number | null, text: string, isFault: boolean, isRelevant: boolean, isDecisive: boolean,
 };
 
 /**
- * `stops` are the intervals in which a node is crashed or paused, and `epochs` the intervals of its terms,
- * ballots or views.
+ * The row of one node or client in the diagram. `stops` are the intervals of the axis in which the node is
+ * crashed or paused, and `epochs` are the intervals of its terms, ballots or views.
  */
 export type Lane = { name: string, role: string | null, isNode: boolean, stops: Array<[number, number]>, epochs: Array<[number, number, number]>,
 };
@@ -48,7 +48,7 @@ text: string,
  */
 from: number,
 /**
- * The step that the rule would have decided, if the run has such a step.
+ * The step at which the rule would have applied; `None` if the run has no such step.
  */
 step: number | null,
 /**
@@ -58,13 +58,13 @@ outcome: string,
 };
 
 /**
- * Neighbouring steps that share one mark.
+ * One mark that stands for several neighbouring steps, which are too close together to draw individually.
  */
 export type Tick = { at: number, lane: number | null, isFault: boolean, isRelevant: boolean,
 };
 
 /**
- * The source code of one step.
+ * An excerpt of the source code that one step executed, with the values that it read.
  */
 export type WhyCode = {
 /**
@@ -76,7 +76,7 @@ function: string,
  */
 line: number,
 /**
- * The last conditions that led to that line, and the line itself, each with its number.
+ * The innermost conditions that enclose the main line, and then that line, each as line number and text.
  */
 lines: Array<[number, string]>,
 /**
@@ -86,28 +86,30 @@ values: Array<[string, string]>,
 };
 
 /**
- * The answer, the causal past in lanes, and the share of failing futures on the same axis. All texts but
- * those of `columns` are translated.
+ * The explanation of a violation for the page to draw: the headline, the causal past as a space-time
+ * diagram, and the chance of failure on the same axis. All texts but those of `columns` are already
+ * translated.
  */
 export type WhyDiagram = { headline: string,
 /**
- * The names of the rule and of the decisive step, as the headline has them.
+ * The parts of the headline that name the missing rule and the blamed step.
  */
 keywords: Array<string>, decisiveStep: number | null,
 /**
- * The fault or delay that the decisive step mishandles.
+ * The step of the fault or delay that the blamed step mishandles.
  */
 occasion: number | null,
 /**
- * The step from which to look for the closest escape.
+ * The step from which to look for the most similar run that avoids the violation.
  */
 escapeStep: number,
 /**
- * The other steps whose code may be at fault: those of a race, and the turning point.
+ * Other steps whose code may be at fault: those of a race, and the one that made the violation
+ * unavoidable.
  */
 suspects: Array<number>, code: WhyCode | null, notes: Array<string>,
 /**
- * The step of the curve's largest jump.
+ * The step at which the chance of failure rises by the largest factor.
  */
 turningStep: number | null, remedy: Remedy | null,
 /**
@@ -119,29 +121,30 @@ reason: string, title: string, sample: string, rarity: string | null, axisName: 
  */
 columns: Array<[number, number, Phrase]>,
 /**
- * The numbered steps, the most important first, each with its position and whether it is decisive.
+ * The steps whose numbers are printed on the axis, the most important first, as (step, position, whether
+ * to emphasise it).
  */
 numbers: Array<[number, number, boolean]>,
 /**
- * Positions with their share in per cent.
+ * The points of the chart, as (position on the axis, chance of failure in per cent).
  */
 curve: Array<[number, number]>,
 /**
- * Steps with their position and the share after the jump.
+ * The significant rises of the chart, as (step, position, chance of failure afterwards in per cent).
  */
 jumps: Array<[number, number, number]>, noEscape: CurveLabel | null, distances: Array<[number, WhyDistance]>, lanes: Array<Lane>, events: Array<Event>, ticks: Array<Tick>, arrows: Array<Arrow>, violation: Callout,
 /**
- * The mark of the decisive step.
+ * The label that points at the blamed step; `None` if no visible step is blamed.
  */
 cause: Callout | null, method: string,
 };
 
 /**
- * The fewest further steps from one step to the violation.
+ * The smallest number of further steps that lead from one step of the run to the violation.
  */
 export type WhyDistance = {
 /**
- * The step.
+ * The step from which the distance is measured.
  */
 step: number,
 /**

@@ -29,6 +29,7 @@ pub enum Listing {
 }
 
 /// All examples. The first is the default.
+#[cfg(not(target_arch = "wasm32"))]
 pub const EXAMPLES: &[Example] = &include!("../../generated/python_models.rs");
 
 /// The example of a scenario that names none.

@@ -41,6 +41,7 @@ use check::Checked;
 pub use check::blamed_in;
 pub(crate) use descriptor::ID;
 use event::happen;
+#[cfg(not(target_arch = "wasm32"))]
 pub use examples::{EXAMPLES, Example, Listing};
 pub use read::faults;
 

@@ -62,8 +62,8 @@ pub fn linked(project: &Project) -> PathBuf {
 const LIBRARIES: [&str; 2] =
     ["--package=consensus-playground-web", "--package=consensus-playground-traces"];
 
-/// Runs Clippy on the libraries and on crates/modules/. One command builds their macros once, and this profile does
-/// not optimise raft-rs's code generator.
+/// Runs Clippy on the libraries and on crates/modules/. One command builds their macros once, and this
+/// profile does not optimise raft-rs's code generator.
 pub fn lint(project: &Project) -> Result<()> {
     setup::wasm_target(project)?;
     let modules = modules::packages();

@@ -1,4 +1,5 @@
-//! The formats of `subject.json` and `content/subjects/gallery.json`. docs/internals/subjects.md explains the fields.
+//! The formats of `subject.json` and `content/subjects/gallery.json`. docs/internals/subjects.md explains the
+//! fields.
 
 use anyhow::{Context, Result, ensure};
 use serde::de::IgnoredAny;

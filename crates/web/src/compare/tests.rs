@@ -159,7 +159,7 @@ fn the_requests_of_a_blocked_client_count_although_they_are_never_sent() {
 
 #[test]
 fn stored_addresses_keep_their_protocols_settings_and_faults() {
-    for line in std::fs::read_to_string("tests/stored/links/compare.txt").unwrap().lines() {
+    for line in std::fs::read_to_string("../../tests/stored/links/compare.txt").unwrap().lines() {
         let (address, expected) = line.split_once('\t').unwrap();
         let figure = after(address, &[]);
         let [first, second] = [0, 1].map(|side| setup(&figure.panels[side]));
