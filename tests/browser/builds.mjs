@@ -9,7 +9,9 @@ import { extname, join } from "node:path";
 
 /** @typedef {Map<string, Buffer>} Build files by their paths */
 
-const HOSTED = "index.html compare.html consistency.html programs.html embed pkg scenarios course words".split(" ");
+const HOSTED = "index.html compare.html consistency.html programs.html embed pkg scenarios".split(" ");
+/** The releases served these folders from the top, too. */
+const FORMERLY_HOSTED = ["course", "words"];
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".wasm": "application/wasm" };
 
 /** @param {string} folder @param {string[]} [entries] the files and folders to read @returns {Build} */
@@ -37,7 +39,7 @@ export const hasCommit = (commit) => spawnSync("git", ["cat-file", "-e", `${comm
 
 export const buildOfCommit = (commit) =>
   writtenBuild((folder) => {
-    execFileSync("git", ["archive", "--output", join(folder, "build.tar"), commit, ...HOSTED]);
+    execFileSync("git", ["archive", "--output", join(folder, "build.tar"), commit, ...HOSTED, ...FORMERLY_HOSTED]);
     execFileSync("tar", ["-xf", "build.tar"], { cwd: folder });
     rmSync(join(folder, "build.tar"));
   });

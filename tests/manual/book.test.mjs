@@ -66,12 +66,13 @@ test("the committed manual has live figures, but no posters @short", () => {
   const pages = filesBelow(BOOK, /\.html$/).map(read);
   assert.ok(pages.filter((page) => page.includes("<consensus-playground ")).length > 40);
   assert.equal(pages.filter((page) => page.includes("<picture>")).length, 0);
-  assert.match(read(join(BOOK, "consistency.zh.html")), /<consensus-playground lang="zh"/);
+  assert.match(read(join(BOOK, "protocols/raft.html")), /<consensus-playground lang="en" scenario=/);
 });
 
 test("the table of contents lists every page of docs/ @short", () => {
   const listed = [SUMMARY, ...chapters()].filter((page) => page.startsWith("docs/"));
-  assert.deepEqual(listed.sort(), filesBelow("docs", /\.md$/));
+  // The translation of the repository's README is no page of the manual.
+  assert.deepEqual([...listed, "docs/README.zh.md"].sort(), filesBelow("docs", /\.md$/));
 });
 
 test("no link of the manual is dead, in a checkout or in the site", () => {

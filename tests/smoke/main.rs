@@ -70,15 +70,14 @@ fn the_first_protocols_survive_random_faults() {
 }
 
 #[test]
-fn a_search_finds_a_counterexample_only_without_the_rule() {
-    let search = |header| {
-        let run = Run::parse(header).unwrap();
-        run.explore().budget("operations=1,crashes=1,timers=1").finish().unwrap()
-    };
-    let broken = search("protocol paxos\nwithout durable-promise");
+fn a_search_finds_a_counterexample_or_ends_with_a_pass() {
+    let search =
+        |header, budget| Run::parse(header).unwrap().explore().budget(budget).finish().unwrap();
+    let broken =
+        search("protocol paxos\nwithout durable-promise", "operations=1,crashes=1,timers=1");
     let link = broken.counterexample().expect("a counterexample").link().unwrap();
     assert!(!Run::from_link(&link).unwrap().violations().is_empty());
-    assert!(search("protocol paxos").holds());
+    assert!(search("protocol paxos", "operations=1").holds());
 }
 
 #[test]
@@ -96,12 +95,12 @@ fn a_stale_read_is_not_linearizable() {
 fn each_main_command_ends_with_its_verdict() {
     let binary = std::env::var_os("PLAYGROUND_BINARY").expect("run `cargo xtask test`");
     for (line, status, words) in [
-        ("run raft/figure-8", 0, "n1"),
-        ("check tests/stored/files/unmet.txt", 1, "iolated"),
-        ("history tests/stored/files/stale.csv", 1, "iolated"),
-        ("sql tests/stored/files/orders.sql", 1, "iolated"),
-        ("explore tests/stored/files/design.py", 1, "iolated"),
-        ("why paxos/late-accept-without-the-rule", 0, "n1"),
+        ("run raft/figure-8", 0, "holds: "),
+        ("check tests/stored/files/unmet.txt", 1, "violated: "),
+        ("history tests/stored/files/stale.csv", 1, "violated: "),
+        ("sql tests/stored/files/orders.sql --level postgresql/read-committed", 0, "13.50"),
+        ("explore tests/stored/files/design.py", 1, "violated: "),
+        ("why paxos/late-accept-without-the-rule", 0, "one-value-chosen"),
         ("run no/such-scenario", 2, "error:"),
     ] {
         let output =

@@ -47,10 +47,10 @@ const paragraphs = (file) =>
 const chapter = paragraphs("docs/consistency.md");
 for (const [at, chinese] of paragraphs("docs/consistency.zh.md").entries())
   sentences.push({ where: "docs/consistency.zh.md", english: chapter[at] ?? "", chinese });
-for (const chinese of read("README.zh.md")
+for (const chinese of read("docs/README.zh.md")
   .replace(/```[^]*?```|\]\(.*?\)|!?\[|\*/g, "")
   .split("\n"))
-  sentences.push({ where: "README.zh.md", english: "", chinese });
+  sentences.push({ where: "docs/README.zh.md", english: "", chinese });
 
 /** The rows of a table of the glossary: what is written for which words, and what is not. */
 function rows(heading) {

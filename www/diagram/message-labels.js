@@ -48,7 +48,7 @@ export class MessageLabels {
     if (label) this.#labels.set(message, label);
     else if (action >= 0) {
       this.#wanted.set(message, action);
-      this.#timer ||= window.setTimeout(() => this.#readWanted());
+      if (!this.#timer) this.#timer = window.setTimeout(() => this.#readWanted());
     }
     return label;
   }

@@ -205,6 +205,10 @@ export type LevelView = {
  */
 id: string,
 /**
+ * The names of the weaker levels that this level implies.
+ */
+implies: Array<string>,
+/**
  * The verdict on this level, with its list of orders left empty.
  */
 verdict: VerdictView,

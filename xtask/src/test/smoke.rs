@@ -11,7 +11,7 @@ use crate::project::Project;
 /// The steps, each with its budget in seconds of processor time. Together with the build of xtask itself,
 /// they fill two cores for five minutes. A step that exceeds its budget does not fail, since machines differ.
 pub const STEPS: [(Step, u32); 4] =
-    [(Step::Native, 440), (Step::Pkg, 40), (Step::Browser, 30), (Step::Wasm, 50)];
+    [(Step::Native, 420), (Step::Pkg, 30), (Step::Browser, 20), (Step::Wasm, 70)];
 
 /// The files of tests/wasm/, which run with the short tier's sample of their cases.
 pub const IN_NODE: [&str; 6] = ["parity", "stored", "explore", "history", "drawing-rows", "locale"];

@@ -196,12 +196,14 @@ impl Judging {
         for (level, Answered { verdict, finding, further }) in levels {
             let anomaly = further.or(finding).map(|found| anomaly(&self.file.recorded, &found));
             self.anomalies.extend(anomaly.clone().map(|it| (level.name(), it)));
+            let weaker = Isolation::all().filter(|other| *other != level && level.implies(*other));
             let view = VerdictView {
                 anomaly,
                 orders: Vec::new(),
                 ..self.view_with_remarks(&verdict, None)
             };
-            views.push(LevelView { id: level.name(), verdict: view });
+            let implies = weaker.map(Isolation::name).collect();
+            views.push(LevelView { id: level.name(), implies, verdict: view });
             self.levels.push((level.name(), verdict));
         }
         views

@@ -76,6 +76,8 @@ pub struct VerdictView {
 pub struct LevelView {
     /// The isolation level's name, such as `read-committed`.
     pub id: String,
+    /// The names of the weaker levels that this level implies.
+    pub implies: Vec<String>,
     /// The verdict on this level, with its list of orders left empty.
     pub verdict: VerdictView,
 }
