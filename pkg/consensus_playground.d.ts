@@ -3,7 +3,7 @@
 // Written from the Rust types by their tests; do not edit.
 
 /**
- * A scenario as the page shows it.
+ * A scenario's title, description and configuration.
  */
 export type About = {
     /**
@@ -11,11 +11,11 @@ export type About = {
      */
     protocol: string,
     /**
-     * The title.
+     * The title of the run.
      */
     title: LanguageWords,
     /**
-     * Its subject.
+     * The description of what the scenario shows.
      */
     about: LanguageWords,
     /**
@@ -27,31 +27,32 @@ export type About = {
      */
     clients: number,
     /**
-     * The seed; text, because it may not fit a JavaScript number.
+     * The random seed, as a string because it may not fit a JavaScript number.
      */
     seed: string,
     /**
-     * The pace after its steps.
+     * How actions are scheduled after the scenario's own steps: by time, manually or at random.
      */
     pace: Pace,
     /**
-     * After how many actions it opens.
+     * The step at which the cursor stands when the scenario is opened.
      */
     openAt: number,
     /**
-     * The conditions of the network, as the scenario writes them.
+     * The network conditions in scenario syntax, such as `delay 10..30 loss 5%`.
      */
     network: string,
     /**
-     * The same in words.
+     * The network conditions as a phrase for display.
      */
     networkText: string,
     /**
-     * The workload of clients that ask by themselves, as the scenario writes it.
+     * The workload that makes clients send requests automatically, in scenario syntax; `None` if there
+     * is none.
      */
     workload: string | null,
     /**
-     * The workloads that they could have.
+     * All workloads that the protocol supports.
      */
     workloads: Array<WorkloadView>,
     /**
@@ -171,23 +172,23 @@ export type Assignment = {
 };
 
 /**
- * The whole figure.
+ * All data for drawing the figure "Strong, weak, eventual".
  */
 export type Bands = {
     /**
-     * The script as an address has it.
+     * The script of requests and the partition, encoded as in the page's URL.
      */
     script: string,
     /**
-     * True for the script that the figure opens with.
+     * True if the script is the default one, which the figure opens with.
      */
     isFirst: boolean, endMs: number, callMsMax: number, partitionMsMin: number, replicas: Array<string>,
     /**
-     * Each client's name, and its replica.
+     * Each client's name, and the index of the replica that it sends its requests to.
      */
     clients: Array<[string, number]>,
     /**
-     * The names of the values; the first is the one from before the figure.
+     * The names of the register's values. The first is the initial value, written before the figure begins.
      */
     values: Array<string>, partition: BandsPartition | null, calls: Array<BandsCall>, panels: [BandsPanel, BandsPanel, BandsPanel], headline: Array<BandsClaim>,
 };
@@ -212,56 +213,60 @@ export type BandsClaim = { "claim": "noOperations" } | { "claim": "noWrites" } |
 };
 
 /**
- * How the replicas stand at the end of the figure.
+ * Whether the replicas hold the same value at the end of the figure.
  */
 export type BandsEnding = "unchanged" | "converged" | "never" | "masked" | "notYet";
 
 /**
- * A replica holds a value for a while.
+ * An interval in which a replica holds one value. `value` is an index into the figure's list of values.
  */
 export type BandsHeld = { value: number, fromMs: number, toMs: number,
 };
 
 /**
- * What became of a call.
+ * The outcome of one client request. Times are milliseconds since the start of the figure.
  */
 export type BandsOperation = {
     /**
-     * Later than the script says if its client was still waiting; null if it waited to the end.
+     * When the client sent the request. This is later than planned if the client was still waiting for an
+     * earlier answer, and null if it was still waiting at the end of the figure.
      */
     sentMs: number | null, answeredMs: number | null,
     /**
-     * The value that it writes, or that it has read.
+     * The value that the request writes or has read, as an index into the figure's list of values.
      */
     value: number | null,
     /**
-     * True if it takes longer than any operation of the same script does without the partition.
+     * True if a fault delayed the request. In "Strong, weak, eventual", this means that it took longer than
+     * any request of the same script takes without the partition.
      */
     waits: boolean,
     /**
-     * For a read that missed a write which was acknowledged before it was sent: when its replica answered.
+     * If this is a stale read, the time at which the replica answered. A read is stale if it misses a write
+     * that was acknowledged before the read was sent.
      */
     staleAtMs: number | null,
     /**
-     * True for a stale read after the partition has healed, by a client that had one before.
+     * True for a stale read sent after the partition has healed, by a client that already had a stale read.
      */
     isStillStale: boolean,
     /**
-     * The node that answered. Only a comparison fills this field and the following ones.
+     * The index of the replica that answered. Only a comparison fills this field and the following ones.
      */
     replica: number | null,
     /**
-     * True for a refusal or an abort.
+     * True if the request was refused or aborted.
      */
     isRefusal: boolean, gaveUpMs: number | null,
     /**
-     * True if it waits for the end of the faults.
+     * True if the request could not be answered, or not as soon, had the faults not ended.
      */
     awaitsEnd: boolean,
 };
 
 /**
- * One run in the figure. Times are milliseconds of the figure; what happens after its end is left out.
+ * One of the figure's three runs. Times are milliseconds since the start of the figure, and events after its
+ * end are left out.
  */
 export type BandsPanel = {
     /**
@@ -269,15 +274,15 @@ export type BandsPanel = {
      */
     id: string,
     /**
-     * The same run as a link of the playground.
+     * A share link that opens this run in the playground.
      */
     link: string,
     /**
-     * For each replica, its values one after the other.
+     * For each replica, the values that it holds, in time order.
      */
     bands: Array<Array<BandsHeld>>,
     /**
-     * One for each call of the script, in its order.
+     * The outcome of each request, in the order of the script.
      */
     operations: Array<BandsOperation>,
     /**
@@ -285,7 +290,7 @@ export type BandsPanel = {
      */
     agreements: Array<number>, ending: BandsEnding,
     /**
-     * Where replicas differ at the end: the one that differs from both others.
+     * If the replicas differ at the end, the index of one whose value differs from both others.
      */
     oddReplica: number | null,
 };
@@ -297,49 +302,50 @@ export type BandsPartition = { replica: number, fromMs: number, toMs: number,
 };
 
 /**
- * A branch.
+ * A branch of the timeline. A new branch starts when the user rewinds and takes a different action.
  */
 export type BranchView = {
     /**
-     * Its number.
+     * The id of the branch; the original run is branch 0.
      */
     id: number,
     /**
-     * The branch it leaves.
+     * The id of the branch from which this one forks; `None` for the original run.
      */
     parent: number | null,
     /**
-     * After how many actions it leaves.
+     * The number of actions that the branch shares with its parent.
      */
     at: number,
     /**
-     * The number of actions along it, those before the fork included.
+     * The number of actions on the branch, including those before the fork.
      */
     length: number,
     /**
-     * The clock at its end.
+     * The simulated time at the end of the branch, in milliseconds.
      */
     endMs: number,
 };
 
 /**
- * One search, for one worker.
+ * One search with one event budget, which one web worker runs.
  */
 export type BudgetLevel = {
     /**
-     * The number of events of each kind.
+     * For each kind of event, the most that a run of this search may contain.
      */
     budget: Array<[string, number]>,
     /**
-     * Its seed, if workers run the same random search with a seed each.
+     * The search's own seed, if several workers run the same randomised search with different seeds.
      */
     seed: number | null,
     /**
-     * The request's lines.
+     * The options of the search, one per line.
      */
     request: string,
     /**
-     * The indices of the levels whose runs are all runs of this one, itself included.
+     * The indices in `SearchPlan::levels` of the searches whose runs this search includes, itself among
+     * them.
      */
     covers: Array<number>,
 };
@@ -438,7 +444,7 @@ export type Chapter = {
 };
 
 /**
- * An invariant's state.
+ * Whether an invariant has been violated up to the current step.
  */
 export type CheckState = {
     /**
@@ -446,7 +452,7 @@ export type CheckState = {
      */
     id: string,
     /**
-     * When and why it became false.
+     * When and why the invariant was violated; `None` if it has held so far.
      */
     violated: ViolationView | null,
 };
@@ -466,74 +472,74 @@ export type Choice = {
 };
 
 /**
- * A client.
+ * A client at the current step.
  */
 export type ClientFrame = {
     /**
-     * Its letter.
+     * The client's name, a letter such as `A`.
      */
     name: string,
     /**
-     * The node it asks next.
+     * The node to which the client will send its next request.
      */
     contact: number,
     /**
-     * The operation that it waits for.
+     * The client's pending operation; `None` if the client is idle.
      */
     open: OpenFrame | null,
     /**
-     * Its last operation that ended.
+     * The client's latest operation that was answered or abandoned.
      */
     last: LastFrame | null,
 };
 
 /**
- * A field with another value, which is empty where the field does not exist.
+ * A field whose value changed. `old` is empty if the field was added, and `new` is empty if it was removed.
  */
 export type CodeChange = {
     /**
-     * As the page asks for the step that changed it.
+     * The field's identifier, which the page passes as `field` to search for the step that changed it.
      */
     name: string,
     /**
-     * The name as it is shown.
+     * The field's name for display.
      */
     label: string, old: string, new: string,
 };
 
 /**
- * A condition. Columns count code points from one, and the end is exclusive.
+ * An evaluated condition and its source range. Columns count code points from 1, and the end is exclusive.
  */
 export type CodeCondition = { line: number, column: number, endLine: number, endColumn: number, holds: boolean, detail: string | null, rule: CodeRule | null,
 };
 
 /**
- * An effect, a choice or a printed text.
+ * A side effect of a handler: a message, a timer change, a nondeterministic choice or printed text.
  */
 export type CodeEffect = { kind: "send" | "broadcast" | "reply" | "redirect"
 | "set-timer" | "stop-timer" | "choice" | "print", text: string,
 /**
- * The receiver, the timer's duration, or the options.
+ * The receiver of a message, the duration of a timer, or the options of a choice.
  */
 detail: string | null,
 };
 
 /**
- * A field of the node after the step.
+ * A field of the acting node, with its value after the step.
  */
 export type CodeField = {
     /**
-     * As the page asks for the step that changed it.
+     * The field's identifier, which the page passes as `field` to search for the step that changed it.
      */
     name: string,
     /**
-     * The name as it is shown.
+     * The field's name for display.
      */
     label: string, value: string,
 };
 
 /**
- * The index of a trace, and that of a line in it.
+ * The executed line to highlight: an index into `traces`, and an index into that trace's `lines`.
  */
 export type CodeFocus = { trace: number, position: number,
 };
@@ -545,36 +551,36 @@ export type CodeFunction = { name: string, line: number, endLine: number,
 };
 
 /**
- * One execution of a line.
+ * One execution of a source line, with its variables, conditions and effects.
  */
 export type CodeLine = { line: number, endLine: number, depth: number, skipped: number, kind: "def" | "branch" | "loop" | "assert" | "return" | "statement", taken: boolean | null, value: string | null, variables: Array<Field>, witnesses: Array<Field>, conditions: Array<CodeCondition>, calls: Array<number>, rules: Array<CodeRule>, changes: Array<CodeChange>, effects: Array<CodeEffect>, error: string | null,
 };
 
 /**
- * A rule that was asked for.
+ * A protocol rule that the code consulted, and whether the rule was switched on.
  */
 export type CodeRule = { id: string, on: boolean,
 };
 
 /**
- * The result of a search for a line or a change.
+ * The result of searching the run for a step that executes a given line or changes a given field.
  */
 export type CodeSearch = "found" | "not-found" | "limit" | "no-code";
 
 /**
- * A part of a line that is highlighted. Columns are as in [`CodeCondition`].
+ * A token for syntax highlighting. Columns count code points from 1, and the end is exclusive.
  */
 export type CodeToken = { kind: "keyword" | "string" | "comment", line: number, column: number, endColumn: number,
 };
 
 /**
- * One call of a handler, or of an invariant or liveness property.
+ * The execution trace of one call of a handler, an invariant or a liveness property.
  */
 export type CodeTrace = { kind: "handler" | "invariant", node: number | null, name: string, lines: Array<CodeLine>, isAbridged: boolean,
 };
 
 /**
- * What a step ran, and what it did.
+ * The debugger's view of one step: the code that ran, and its effects.
  */
 export type CodeView = { step: number, search: CodeSearch | null,
 /**
@@ -582,15 +588,15 @@ export type CodeView = { step: number, search: CodeSearch | null,
  */
 searched: number,
 /**
- * A built-in protocol has none, and no traces.
+ * The model's source code; `None` for a protocol implemented in Rust, which has no traces either.
  */
 source: string | null, functions: Array<CodeFunction>,
 /**
- * Empty unless the query asks for `tokens`.
+ * The tokens for syntax highlighting; empty unless the query sets `tokens`.
  */
 tokens: Array<CodeToken>,
 /**
- * The handlers, then the properties that are violated at this step.
+ * The traces of the handlers that ran, followed by those of the properties violated at this step.
  */
 traces: Array<CodeTrace>, focus: CodeFocus | null,
 /**
@@ -614,11 +620,29 @@ export type CommandKind = {
 };
 
 /**
- * The present moment.
+ * A run in every form that people and programs read.
+ */
+export type Counterexample = {
+    /**
+     * Its text.
+     */
+    text: string,
+    /**
+     * Its link.
+     */
+    link: string,
+    /**
+     * Its actions, each as a line of the scenario.
+     */
+    lines: Array<Phrase>,
+};
+
+/**
+ * The current position in the timeline.
  */
 export type CursorView = {
     /**
-     * The branch.
+     * The id of the current branch.
      */
     branch: number,
     /**
@@ -626,11 +650,11 @@ export type CursorView = {
      */
     index: number,
     /**
-     * The number of actions along the branch.
+     * The total number of actions on the current branch.
      */
     length: number,
     /**
-     * The page's clock.
+     * The playback time in simulated milliseconds, which may lie between two actions.
      */
     nowMs: number,
     /**
@@ -640,46 +664,109 @@ export type CursorView = {
 };
 
 /**
- * The present step of a design.
+ * The description of a protocol: the page and the command line learn all they show from here.
+ */
+export type Descriptor = {
+    /**
+     * The name in scenarios, links and on the command line.
+     */
+    id: string,
+    /**
+     * The name people read.
+     */
+    title: string,
+    /**
+     * The paper it follows.
+     */
+    source: string,
+    /**
+     * The strongest consistency that it promises with all rules on, and when it answers; one
+     * sentence.
+     */
+    guarantee: string,
+    /**
+     * The word for a period of leadership: term, ballot or view.
+     */
+    period: string,
+    /**
+     * The number of nodes of a scenario that names none.
+     */
+    nodes_default: number,
+    /**
+     * The fewest and the most nodes.
+     */
+    nodes_range: [number, number],
+    /**
+     * The kinds of message. Append only: links hold the index.
+     */
+    messages: Array<MessageKind>,
+    /**
+     * The timers. Append only.
+     */
+    timers: Array<TimerKind>,
+    /**
+     * The commands of an operator. Append only.
+     */
+    commands: Array<CommandKind>,
+    /**
+     * The rules that its proof needs. Append only.
+     */
+    rules: Array<Rule>,
+    /**
+     * The invariants checked after every action. Append only.
+     */
+    invariants: Array<Invariant>,
+    /**
+     * The adjustable quantities. Append only.
+     */
+    settings: Array<Setting>,
+    /**
+     * The operations a client may call.
+     */
+    operations: Array<OperationKind>,
+};
+
+/**
+ * The actions, choices, printed output and ghost variables of a Python model at the current step.
  */
 export type DesignView = {
     /**
-     * Each node's declared role, or an empty text.
+     * The declared role of each node; an empty string for a node without one.
      */
     roles: Array<string>,
     /**
-     * The node and the command of each action that would have an effect.
+     * The enabled actions, each as a node and the index of a command.
      */
     actions: Array<[number, number]>,
     /**
-     * The outcomes of the last step's calls of `choose`.
+     * The values that `choose` returned during the last step.
      */
     chosen: Array<string>,
     /**
-     * The lines that recent steps have printed, each with its step, the oldest first.
+     * The lines printed by recent steps as pairs of step and text, oldest first.
      */
     printed: Array<[number, string]>,
     /**
-     * The ghost variables.
+     * The ghost variables, which record history for the checker and belong to no node.
      */
     ghost: Array<Field>,
     /**
-     * The nodes to blame for what the last step has violated.
+     * The nodes responsible for the violation in the last step; empty if that step violated nothing.
      */
     blamed: Array<number>,
     /**
-     * Each node's next choice in its first `on_start`, while nothing else has happened.
+     * For each node, the next undecided `choose` in its first `on_start`. Empty once the run has started.
      */
     initial: Array<OpenChoice>,
 };
 
 export type DrawnStep = { transaction: number, kind: StepKind, key: number | null, text: string,
 /**
- * The transaction whose version it reads or writes.
+ * The transaction that wrote the version which this step reads or writes.
  */
 writer: number,
 /**
- * True for a read of another version than the newest.
+ * True if this step reads a version that is older than the row's newest.
  */
 old: boolean,
 };
@@ -695,23 +782,23 @@ export type Exercise = {
 };
 
 /**
- * An expectation of the scenario.
+ * An `expect` line of the scenario, with its result.
  */
 export type ExpectationView = {
     /**
-     * After how many actions it is checked.
+     * The step at which the expectation is checked.
      */
     index: number,
     /**
-     * As it is written.
+     * The expectation in scenario syntax.
      */
     text: string,
     /**
-     * True if it is met; `None` where the present moment has not reached it.
+     * True if the expectation is met; `None` if the cursor has not reached it or it is not checked yet.
      */
     ok: boolean | null,
     /**
-     * The fact in its place.
+     * If the expectation is not met, a description of the actual state.
      */
     why: string | null,
 };
@@ -839,23 +926,23 @@ export type HandlerReport = {
 };
 
 /**
- * The files of a folder that make its history.
+ * The files of a folder that together hold one recorded history.
  */
 export type HistoryFiles = {
     /**
-     * The name to show.
+     * The name under which the page shows the history: a path, or a pattern for several files.
      */
     name: string,
     /**
-     * The indices of the files, in the order in which they are read.
+     * The indices of the files in the given list of paths, in the order in which to read them.
      */
     indices: Array<number>,
     /**
-     * The text that follows each file.
+     * The text to append to each file when the files are concatenated.
      */
     separator: string,
     /**
-     * Sentences on the runs and files that are left out.
+     * Messages that tell the user which test runs and files of the folder are not checked.
      */
     omitted: Array<Phrase>,
 };
@@ -895,15 +982,15 @@ export type Hunt = {
 };
 
 /**
- * A node now and before the last action.
+ * A node's state before and after the last action, for the inspector.
  */
 export type Inspection = {
     /**
-     * Now.
+     * The node's state at the current step.
      */
     now: NodeView,
     /**
-     * Before; `None` at the beginning.
+     * The node's state at the previous step; `None` at step 0.
      */
     before: NodeView | null,
 };
@@ -949,49 +1036,49 @@ export type Item = {
 };
 
 /**
- * A search that is known to find what a rule prevents.
+ * A search that is known to find a counterexample when a certain protocol rule is disabled.
  */
 export type KnownCounterexample = {
     /**
-     * The entry of the table.
+     * The entry in the built-in table of known counterexamples.
      */
     entry: Hunt,
     /**
-     * Its request as a filled form.
+     * The values of the search form that reproduce this search.
      */
     form: SearchForm,
     /**
-     * Its scenario's lines without the protocol; the rules that are off share one.
+     * The scenario's lines after the `protocol` line, with all `without` lines merged into one.
      */
     header: Array<string>,
     /**
-     * The goals of its request.
+     * The values of the search's `goal` options.
      */
     goals: Array<string>,
     /**
-     * The operations and actions that its request allows; empty for the defaults.
+     * The client operations and other actions that the search may try; empty for the defaults.
      */
     offers: Array<string>,
 };
 
 /**
- * A message in words.
+ * The description of a message in flight.
  */
 export type LabelView = {
     /**
-     * A few characters.
+     * A label of a few characters, to draw beside the message.
      */
     short: string,
     /**
-     * Everything in it.
+     * All fields of the message, with their values.
      */
     fields: Array<Field>,
     /**
-     * The name of its kind.
+     * The name of the message's type, such as `RequestVote`.
      */
     kind: string,
     /**
-     * The term, ballot, view or version that it is about; zero where it is about none.
+     * The term, ballot, view or version that the message refers to; zero if it refers to none.
      */
     period: number,
 };
@@ -1108,21 +1195,21 @@ export type Lanes = {
 };
 
 /**
- * A text in several languages.
+ * A text in English and Chinese. Either version may be missing.
  */
 export type LanguageWords = {
     /**
-     * English.
+     * The English text.
      */
     en: string | null,
     /**
-     * Simplified Chinese.
+     * The text in Simplified Chinese.
      */
     zh: string | null,
 };
 
 /**
- * The loop of the present branch.
+ * The loop of a liveness counterexample on the current branch.
  */
 export type Lasso = {
     /**
@@ -1130,37 +1217,38 @@ export type Lasso = {
      */
     start: number,
     /**
-     * The step whose state is that of `start` again. It is `start` at a dead end.
+     * The step at which the state is the same as at `start` again. Equal to `start` if the run ends in a
+     * state with no possible action.
      */
     end: number,
     /**
-     * The liveness property that fails; empty if none does.
+     * The function name of the violated liveness property; empty if none is violated.
      */
     property: string,
     /**
-     * Its docstring.
+     * The docstring of the violated property, on one line.
      */
     text: string,
     /**
-     * The nodes at which it fails.
+     * The nodes at which the property does not hold.
      */
     blamed: Array<number>,
 };
 
 /**
- * An operation that ended.
+ * A client operation that was answered or abandoned.
  */
 export type LastFrame = {
     /**
-     * The operation.
+     * The operation in scenario syntax, such as `put x 1`.
      */
     text: string,
     /**
-     * The action in a few characters.
+     * The operation abbreviated to a few characters.
      */
     brief: string,
     /**
-     * The result; `None` where the client gave up.
+     * The operation's result; `None` if the client gave up.
      */
     outcome: string | null,
 };
@@ -1170,7 +1258,7 @@ export type LastFrame = {
  */
 export type LastView = {
     /**
-     * The action in one line; empty at the beginning.
+     * A one-line description of the action; empty at step 0.
      */
     text: string,
     /**
@@ -1178,11 +1266,11 @@ export type LastView = {
      */
     touched: number | null,
     /**
-     * The rules that decided something.
+     * The ids of the protocol rules that affected the action.
      */
     applied: Array<string>,
     /**
-     * The rules that would have, had they not been switched off.
+     * The ids of the switched-off rules that would otherwise have affected the action.
      */
     missed: Array<string>,
     /**
@@ -1190,11 +1278,11 @@ export type LastView = {
      */
     refused: string | null,
     /**
-     * The messages sent.
+     * The ids of the messages that the action sent.
      */
     sent: Array<number>,
     /**
-     * The invariants that became false.
+     * The ids of the invariants that the action violated.
      */
     violated: Array<string>,
 };
@@ -1294,7 +1382,7 @@ export type Meter = {
 };
 
 /**
- * The costs and results of a run so far.
+ * Message, operation, latency and staleness totals of a run up to the current step.
  */
 export type MetricsView = {
     /**
@@ -1302,49 +1390,49 @@ export type MetricsView = {
      */
     messages: number,
     /**
-     * Operations called.
+     * The number of operations that clients have invoked.
      */
     called: number,
     /**
-     * Operations answered.
+     * The number of operations that have received a response.
      */
     answered: number,
     /**
-     * The messages, one after the other, on the ways from calls to answers, summed.
+     * The number of message hops from invocation to response, summed over the answered operations.
      */
     hops: number,
     /**
-     * The time from calls to answers, summed, in milliseconds.
+     * The time from invocation to response in milliseconds, summed over the answered operations.
      */
     latencyMs: number,
     /**
-     * Reads that could be judged.
+     * The number of answered reads that could be checked for staleness.
      */
     reads: number,
     /**
-     * Those that missed a write acknowledged before them.
+     * The number of reads that missed a write which was acknowledged before the read was invoked.
      */
     stale: number,
     /**
-     * The most writes that one read was behind.
+     * The largest number of writes by which a single read was out of date.
      */
     behindMost: number,
 };
 
 /**
- * A rule that is off, or was, and what it would have decided.
+ * A rule that was switched off during actions that it would otherwise have affected.
  */
 export type MissedView = {
     /**
-     * The rule.
+     * The id of the rule.
      */
     rule: string,
     /**
-     * The number of times it would have applied.
+     * The number of actions that the rule would have affected.
      */
     count: number,
     /**
-     * The last actions at which it would have, counted from one.
+     * The 1-based numbers of the last few actions that the rule would have affected, in ascending order.
      */
     at: Array<number>,
 };
@@ -1369,75 +1457,75 @@ export type Name = {
 };
 
 /**
- * The entry or value of a node's latest period.
+ * A node's log entry or value with the highest term, ballot or view.
  */
 export type Newest = {
     /**
-     * Its text.
+     * The text of the entry or value; empty if the value is missing.
      */
     text: string,
     /**
-     * The term, ballot or view in which it was made.
+     * The term, ballot or view in which the entry or value was created.
      */
     period: number,
 };
 
 /**
- * The next action.
+ * The action that playback will apply next.
  */
 export type NextView = {
     /**
-     * When.
+     * The simulated time of the action, in milliseconds.
      */
     atMs: number,
     /**
-     * In one line, as [`LastView::text`] will say it.
+     * A one-line description of the action, the same as [`LastView::text`] after it is applied.
      */
     text: string,
     /**
-     * The message that arrives.
+     * The id of the delivered message; `None` unless the action is a delivery.
      */
     message: number | null,
     /**
-     * The node whose timer runs out.
+     * The node whose timer fires; `None` unless the action is a timeout.
      */
     node: number | null,
 };
 
 /**
- * A node.
+ * A node at the current step.
  */
 export type NodeFrame = {
     /**
-     * Its name.
+     * The node's name, such as `n1`.
      */
     name: string,
     /**
-     * Its status.
+     * Whether the node is up, paused or crashed.
      */
     status: Status,
     /**
-     * True if its writes are held back.
+     * True if the node's disk writes are held back, so that they are not durable yet.
      */
     diskHeld: boolean,
     /**
-     * The time on its clock.
+     * The time on the node's local clock, in milliseconds.
      */
     clockMs: number,
     /**
-     * Its clock's rate per mille.
+     * The rate of the node's clock in thousandths; 1000 is the normal rate.
      */
     clockRate: number,
     /**
-     * Its running timers.
+     * The node's running timers.
      */
     timers: Array<TimerFrame>,
     /**
-     * Its state.
+     * The node's protocol state, such as its role, fields and logs.
      */
     view: NodeView,
     /**
-     * What it shows as a dot, in a cluster that is too large for tiles.
+     * The node's newest value, which is shown when the cluster is so large that nodes are drawn as dots.
      */
     newest: Newest | null,
 };
@@ -1481,19 +1569,19 @@ export type NodeView = {
 };
 
 /**
- * Narration.
+ * A note: a piece of narration that is attached to a step of the run.
  */
 export type NoteView = {
     /**
-     * After how many actions it begins.
+     * The step from which the note is shown.
      */
     index: number,
     /**
-     * In English.
+     * The note's English text.
      */
     en: string | null,
     /**
-     * In Chinese.
+     * The note's Chinese text.
      */
     zh: string | null,
 };
@@ -1503,41 +1591,42 @@ export type NoteView = {
  */
 export type OpenChoice = {
     /**
-     * The node that chooses.
+     * The node that calls `choose`.
      */
     node: number,
     /**
-     * The line of the source that has the call.
+     * The text of the source line that contains the call.
      */
     code: string,
     /**
-     * The outcomes to set before this one: those that were picked, and those of `random` between them.
+     * The outcomes that must be fixed before this choice: the user's earlier picks, and the results of any
+     * `random` calls between them.
      */
     earlier: Array<number>,
     /**
-     * The first of its outcomes, in words.
+     * The options as text. If there are many, only the first ones are listed.
      */
     options: Array<string>,
     /**
-     * The number of all its outcomes.
+     * The total number of options, including those not listed in `options`.
      */
     count: number,
 };
 
 /**
- * An operation that a client waits for.
+ * A client operation that has no response yet.
  */
 export type OpenFrame = {
     /**
-     * Its id in the history.
+     * The operation's id in the run's history.
      */
     id: number,
     /**
-     * The operation.
+     * The operation in scenario syntax, such as `put x 1`.
      */
     text: string,
     /**
-     * The action in a few characters.
+     * The operation abbreviated to a few characters.
      */
     brief: string,
 };
@@ -1557,39 +1646,39 @@ export type OperationKind = {
 };
 
 /**
- * A client operation along a branch.
+ * A client operation, with the steps and times of its invocation and response.
  */
 export type OperationView = {
     /**
-     * The client.
+     * The client that invoked the operation.
      */
     client: number,
     /**
-     * The operation.
+     * The operation in scenario syntax, such as `put x 1`.
      */
     text: string,
     /**
-     * After how many actions it was called.
+     * The step at which the operation was invoked.
      */
     callIndex: number,
     /**
-     * When it was called.
+     * The simulated time of the invocation, in milliseconds.
      */
     callMs: number,
     /**
-     * After how many actions it returned.
+     * The step at which the response arrived; `None` if there is no response.
      */
     returnIndex: number | null,
     /**
-     * When it returned.
+     * The simulated time of the response, in milliseconds; `None` if there is no response.
      */
     returnMs: number | null,
     /**
-     * The result.
+     * The operation's result; `None` if there is no response.
      */
     outcome: string | null,
     /**
-     * After how many actions the client gave up.
+     * The step at which the client gave up waiting; `None` if it did not.
      */
     gaveUpIndex: number | null,
 };
@@ -1605,19 +1694,20 @@ export type Pace = "by-time" | "by-hand" | "at-random";
 export type Phrase = string | { english: string };
 
 /**
- * A rule that would have kept a promise.
+ * A switched-off rule that would have prevented the violation of an invariant.
  */
 export type PreventionView = {
     /**
-     * The rule.
+     * The id of the rule.
      */
     rule: string,
     /**
-     * After how many actions it must be on.
+     * The step at which the rule must be switched on to prevent the violation.
      */
     from: number,
     /**
-     * The action at which it would have applied; `None` where it decides what a crash leaves.
+     * The 1-based number of the action that the rule would have affected; `None` for a rule that determines
+     * which state survives a crash.
      */
     at: number | null,
 };
@@ -1649,16 +1739,16 @@ export type PropertyReport = {
 };
 
 /**
- * A protocol's text as it was read.
+ * The result of parsing a Python model's source code, for the editor.
  */
 export type ProtocolText = {
     /**
-     * The first thing that is wrong with it; `None` where it can run.
+     * The first error in the source code; `None` if the code can run.
      */
     problem: TextProblem | null,
     /**
-     * The names in the text and in the language, for completion; empty while there is a problem, so that an
-     * editor goes on with those of before.
+     * The names defined by the source code and by the language, for completion. Empty if there is an error,
+     * in which case the editor keeps the names that it had.
      */
     names: Array<Name>,
 };
@@ -1731,7 +1821,7 @@ export type Quorum = {
  */
 export type ReadsAfter = {
     /**
-     * That time in milliseconds.
+     * The time from the write's acknowledgement to the start of the read, in milliseconds.
      */
     waitMs: number,
     /**
@@ -1739,7 +1829,7 @@ export type ReadsAfter = {
      */
     reads: number,
     /**
-     * The number of stale ones among them.
+     * The number of answered reads that missed the write.
      */
     stale: number,
 };
@@ -1793,7 +1883,7 @@ export type Rule = {
 };
 
 /**
- * The state of a rule.
+ * Whether a protocol rule is switched on at the current step.
  */
 export type RuleState = {
     /**
@@ -1801,56 +1891,58 @@ export type RuleState = {
      */
     id: string,
     /**
-     * True if it holds, at some node at least.
+     * True if the rule is switched on for the cluster, apart from the nodes in `off_at`.
      */
     on: boolean,
     /**
-     * The nodes that do not keep it although it holds elsewhere.
+     * The individual nodes at which the rule is switched off; empty if `on` is false.
      */
     offAt: Array<number>,
 };
 
 export type ScheduleVerdict = {
     /**
-     * In a word or two; empty while there is nothing to say.
+     * The verdict in a word or two, such as "lost update"; empty while there is no verdict.
      */
     name: string,
     /**
-     * An anomaly's name in Adya's terms.
+     * The anomaly's class in Adya's terminology, such as G1c; empty without a named anomaly.
      */
     class: string,
     /**
-     * The reason, or the caption of the edges.
+     * The explanation of the verdict, or the caption for `edges`.
      */
     why: string,
     /**
-     * `bad` for an anomaly or a deadlock that lasts, `settled` only if serializability holds.
+     * `bad` for an anomaly or an unresolved deadlock, `settled` if the schedule is serializable, and else
+     * `open`.
      */
     state: CellState,
     /**
-     * The edges of a dependency cycle or a deadlock, each from the transaction `at`.
+     * The edges of a dependency cycle or a deadlock. Each cell's `at` is the transaction that the edge
+     * leaves.
      */
     edges: Array<Cell>,
 };
 
 /**
- * The fields of the form.
+ * The values of the search form. Numbers typed by the user stay strings until the request is parsed.
  */
 export type SearchForm = {
     /**
-     * `violation`, `leaders`, `candidates`, `expect`, or `property` and a property's word.
+     * What to search for: `violation`, `leaders`, `candidates`, `expect`, or `property NAME`.
      */
     goal: string,
     /**
-     * The goals of `expect`, one a line.
+     * The goals to search for if `goal` is `expect`, one per line.
      */
     goalText: string,
     /**
-     * The number of events of each kind.
+     * For each kind of event, such as crashes or timeouts, the most that a run may contain.
      */
     budget: Array<[string, number]>,
     /**
-     * The allowed operations and actions, one a line.
+     * The client operations and other actions that the search may try, one per line.
      */
     offers: string,
     /**
@@ -1858,7 +1950,7 @@ export type SearchForm = {
      */
     silent: Array<string>,
     /**
-     * The reductions that are off.
+     * The names of the state-space reductions that are disabled.
      */
     off: Array<string>,
     /**
@@ -1874,11 +1966,11 @@ export type SearchForm = {
      */
     isOnly: boolean,
     /**
-     * The length of a wait, in milliseconds.
+     * How much time a wait action lets pass, in milliseconds.
      */
     waitMs: string,
     /**
-     * The strategy's word.
+     * The name of the search strategy, such as `depth`, `random` or `swarm`.
      */
     search: string,
     /**
@@ -1886,11 +1978,11 @@ export type SearchForm = {
      */
     seed: string,
     /**
-     * The most states of each search.
+     * The maximum number of states that each search visits.
      */
     states: string,
     /**
-     * The most actions of a run; empty for no limit.
+     * The maximum number of actions in a run; empty for no limit.
      */
     depth: string,
 };
@@ -1908,7 +2000,7 @@ export type SearchOptions = {
      */
     offers: Array<string>,
     /**
-     * The names of the timers that may be silent, in the order of the protocol's sheet.
+     * The names of the timers that may be silent, in the order of the protocol's descriptor.
      */
     timers: Array<string>,
     /**
@@ -1938,7 +2030,7 @@ export type SearchOptions = {
 };
 
 /**
- * The searches that a form asks for.
+ * The searches to run for a filled search form.
  */
 export type SearchPlan = {
     /**
@@ -1946,7 +2038,7 @@ export type SearchPlan = {
      */
     levels: Array<BudgetLevel>,
     /**
-     * The reductions that were switched off.
+     * The names of the state-space reductions that the form disables.
      */
     off: Array<string>,
     /**
@@ -2002,32 +2094,32 @@ export type SearchReport = {
 };
 
 /**
- * An error as the page shows it.
+ * An error that a session returns to the page.
  */
 export type SessionError = {
     /**
-     * `text`, `link`, `refused`, `bound`; `protocol` or `part` for code to be fetched; `module` for a
-     * file that `addModule` must be given.
+     * The category: `text`, `link`, `refused`, `bound` or `edit`; `protocol` or `part` if code must be
+     * fetched first; `module` if a file must first be passed to `addModule`.
      */
     kind: string,
     /**
-     * A stable word for the reason, for translation.
+     * A stable identifier of the cause, by which the page can look up a translation.
      */
     code: string,
     /**
-     * One sentence that says what, where and what was expected.
+     * One sentence that says what is wrong, where, and what was expected.
      */
     message: string,
     /**
-     * The line of a text, from one.
+     * The 1-based line of the error in the scenario or source code; `None` if the error has no location.
      */
     line: number | null,
     /**
-     * The column of a text, from one.
+     * The 1-based column of the error; `None` if the error has no location.
      */
     column: number | null,
     /**
-     * The SQL of a link that does not open, for the editor.
+     * If a link fails to open and contains an SQL script, that script, so that the editor can still show it.
      */
     sql?: string,
 };
@@ -2060,21 +2152,21 @@ export type Setting = {
 export type SettingRange = { "number": [number, number] } | { "choice": Array<string> };
 
 /**
- * A setting's value.
+ * The value of one protocol setting.
  */
 export type SettingValue = {
     /**
-     * The setting.
+     * The id of the setting.
      */
     id: string,
     /**
-     * Its value as a word.
+     * The setting's value in scenario syntax.
      */
     value: string,
 };
 
 /**
- * The network and the workload of a run, each value as its field shows it.
+ * The network and workload settings of a run, formatted for the fields of the settings panel.
  */
 export type Setup = {
     /**
@@ -2082,7 +2174,7 @@ export type Setup = {
      */
     delayLow: string,
     /**
-     * The longest.
+     * The longest delay of a message, in milliseconds.
      */
     delayHigh: string,
     /**
@@ -2102,11 +2194,11 @@ export type Setup = {
      */
     workload: string,
     /**
-     * The shortest rest of a client between two operations, in milliseconds.
+     * The shortest pause of a client between two operations, in milliseconds.
      */
     restLow: string,
     /**
-     * The longest.
+     * The longest pause of a client between two operations, in milliseconds.
      */
     restHigh: string,
 };
@@ -2115,69 +2207,6 @@ export type Setup = {
  * The drawing of a role. Append only.
  */
 export type Shape = "plain" | "double" | "dashed" | "dotted";
-
-/**
- * The description of a protocol: the page and the command line learn all they show from here.
- */
-export type Sheet = {
-    /**
-     * The name in scenarios, links and on the command line.
-     */
-    id: string,
-    /**
-     * The name people read.
-     */
-    title: string,
-    /**
-     * The paper it follows.
-     */
-    source: string,
-    /**
-     * The strongest consistency that it promises with all rules on, and when it answers; one
-     * sentence.
-     */
-    guarantee: string,
-    /**
-     * The word for a period of leadership: term, ballot or view.
-     */
-    period: string,
-    /**
-     * The number of nodes of a scenario that names none.
-     */
-    nodes_default: number,
-    /**
-     * The fewest and the most nodes.
-     */
-    nodes_range: [number, number],
-    /**
-     * The kinds of message. Append only: links hold the index.
-     */
-    messages: Array<MessageKind>,
-    /**
-     * The timers. Append only.
-     */
-    timers: Array<TimerKind>,
-    /**
-     * The commands of an operator. Append only.
-     */
-    commands: Array<CommandKind>,
-    /**
-     * The rules that its proof needs. Append only.
-     */
-    rules: Array<Rule>,
-    /**
-     * The invariants checked after every action. Append only.
-     */
-    invariants: Array<Invariant>,
-    /**
-     * The adjustable quantities. Append only.
-     */
-    settings: Array<Setting>,
-    /**
-     * The operations a client may call.
-     */
-    operations: Array<OperationKind>,
-};
 
 /**
  * The status of a node.
@@ -2242,31 +2271,14 @@ export type StepReason = {
 };
 
 /**
- * A run in every form that people and programs read.
- */
-export type Story = {
-    /**
-     * Its text.
-     */
-    text: string,
-    /**
-     * Its link.
-     */
-    link: string,
-    /**
-     * Its actions, each as a line of the scenario.
-     */
-    lines: Array<Phrase>,
-};
-
-/**
- * A version or a lock of one row, between two columns.
+ * The lifetime of one version of a row, or of one lock, as a range of columns. `to` is `None` while it
+ * lasts.
  */
 export type Stretch = { transaction: number, key: number, text: string, from: number, to: number | null, state: CellState,
 };
 
 /**
- * The results of all runs.
+ * The latency and staleness measurements, collected over all seeds.
  */
 export type Survey = {
     /**
@@ -2274,11 +2286,11 @@ export type Survey = {
      */
     writesMs: Array<number>,
     /**
-     * The latencies of the answered reads that followed at once, sorted.
+     * The latencies in milliseconds of the answered reads that began right after the write, sorted.
      */
     readsMs: Array<number>,
     /**
-     * The reads, by the time since the write was acknowledged.
+     * The counts of reads and stale reads, for each delay after the write's acknowledgement.
      */
     staleness: Array<ReadsAfter>,
 };
@@ -2289,19 +2301,38 @@ export type Survey = {
 export type Task = { "lesson": Lesson } | { "challenge": Challenge } | { "exercise": Exercise };
 
 /**
- * Something wrong with a text.
+ * The facts that the `#:` lines of source code give.
+ */
+export type TaskMarks = {
+    /**
+     * True if the source code is a task, or what is left of one.
+     */
+    isTask: boolean,
+    /**
+     * The checksum, which only the students' version has. It identifies the task.
+     */
+    checksum: string | null,
+    /**
+     * The start and the end of the text between each `#: solution` or `#: answer` and its `#: end`, without
+     * the last line break. They count UTF-16 units, as JavaScript's strings do.
+     */
+    gaps: Array<[number, number]>,
+};
+
+/**
+ * An error at a position in source code.
  */
 export type TextProblem = {
     /**
-     * The line, from one.
+     * The 1-based line of the error.
      */
     line: number,
     /**
-     * The column, from one.
+     * The 1-based column of the error.
      */
     column: number,
     /**
-     * The problem and its remedy.
+     * A description of the error and how to fix it.
      */
     message: Phrase,
 };
@@ -2311,19 +2342,20 @@ export type TextProblem = {
  */
 export type TimerFrame = {
     /**
-     * Its number.
+     * The timer's index in the protocol's list of timers.
      */
     timer: number,
     /**
-     * Its name.
+     * The timer's name, such as `election`.
      */
     name: string,
     /**
-     * The whole time that it runs, on the node's clock.
+     * The timer's full duration, in milliseconds of the node's local clock.
      */
     spanMs: number,
     /**
-     * When it is due; `None` where the clock stands still.
+     * The simulated time at which the timer fires, in milliseconds; `None` if the node's clock is
+     * stopped.
      */
     dueMs: number | null,
 };
@@ -2348,19 +2380,20 @@ export type TimerKind = {
 export type Tone = "append" | "vote" | "client" | "control";
 
 /**
- * A schedule, ready to be drawn. A column is a step, or a whole statement of SQL, counted from 1.
+ * A schedule of transactions, ready to be drawn. Each column is one step, or one whole SQL statement.
+ * Columns are numbered from 1.
  */
 export type VersionsView = { titles: Array<string>, keys: Array<string>, steps: Array<DrawnStep>,
 /**
- * The columns of the whole branch, so that nothing moves while it plays.
+ * The number of columns at the end of the branch, so that the layout stays fixed during playback.
  */
 columns: number,
 /**
- * The newest version of each row over time; an `open` or `gone` one is not committed.
+ * The newest version of each row over time. A version in the state `open` or `gone` is uncommitted.
  */
 versions: Array<Stretch>, locks: Array<Stretch>, gauge: Array<Cell>, verdict: ScheduleVerdict,
 /**
- * The name of each level, with the verdict on the same interleaving as its note.
+ * One cell per isolation level shown: its name, and as the note the verdict on this interleaving there.
  */
 levels: Array<Cell>, level: number,
 };
@@ -2370,34 +2403,34 @@ levels: Array<Cell>, level: number,
  */
 export type ViolationView = {
     /**
-     * After how many actions.
+     * The step at which the invariant became false.
      */
     index: number,
     /**
-     * When.
+     * The simulated time of the violation, in milliseconds.
      */
     atMs: number,
     /**
-     * Why.
+     * The explanation of the violation.
      */
     why: string,
     /**
-     * If `why` ends with the values of variables: its beginning, and those values as the source
-     * writes them.
+     * If `why` ends with a list of variable values: the text before that list, and the list as a string.
      */
     state: [string, string] | null,
     /**
-     * The source code's own account of the violation, after the blamed nodes unless it begins with one.
+     * If `why` ends with the model's own explanation of the failure: that explanation, preceded by the
+     * responsible nodes if `why` names them separately. Otherwise empty.
      */
     account: Array<string>,
 };
 
 /**
- * The fewest further steps from one step to the violation.
+ * The smallest number of further steps that lead from one step of the run to the violation.
  */
 export type WhyDistance = {
     /**
-     * The step.
+     * The step from which the distance is measured.
      */
     step: number,
     /**
@@ -2415,55 +2448,56 @@ export type WhyDistance = {
  */
 export type WhyEscape = {
     /**
-     * The number of steps that it shares with the failing run.
+     * The number of initial steps that this run shares with the failing run.
      */
     from: number,
     /**
-     * What is different, in a sentence or two.
+     * How this run differs from the failing run, in a sentence or two.
      */
     summary: Phrase,
     /**
-     * The whole run as a scenario.
+     * The whole run as the text of a scenario.
      */
     text: string,
 };
 
 /**
- * A rise of the curve at one step.
+ * A step at which the chance of failure rises significantly.
  */
 export type WhyJump = {
     /**
-     * The step.
+     * The step that raises the chance of failure.
      */
     step: number,
     /**
-     * The share before it, in per cent.
+     * The percentage of random continuations that fail from just before the step.
      */
     before: number,
     /**
-     * The share after it.
+     * The percentage of random continuations that fail from just after the step.
      */
     after: number,
     /**
-     * What happens in it.
+     * A description of what happens in the step.
      */
     text: Phrase,
 };
 
 /**
- * A rule that was off.
+ * A protocol rule that was switched off in the failing run.
  */
 export type WhyMissingRule = {
     /**
-     * The step at which it would have decided; in a stall, that may be after [`RunReport::length`].
+     * The step at which the rule would have applied. For a liveness violation, that may be after
+     * [`RunReport::length`].
      */
     step: number,
     /**
-     * Its id.
+     * The rule's id.
      */
     rule: string,
     /**
-     * Its statement.
+     * The sentence that states the rule.
      */
     text: Phrase,
 };
@@ -2477,20 +2511,20 @@ export type WhyReport = {
      */
     property: string,
     /**
-     * The seed of the futures.
+     * The seed from which the random continuations are derived.
      */
     seed: number,
     /**
-     * The present work: `reducing`, `sampling`, `searching` or `done`.
+     * The current phase of the analysis: `reducing`, `sampling`, `searching` or `done`.
      */
     phase: string,
     /**
-     * The length of the shortest failing run so far.
+     * The number of steps of the shortest failing run found so far.
      */
     shortest: number,
     /**
-     * The given run and, if that is long, its reduction. The first is the one to show first. Empty during
-     * the reduction.
+     * The original run and, if that is long, its reduced version, in the order in which to show them. Empty
+     * during the reduction.
      */
     runs: Array<WhyRun>,
 };
@@ -2500,81 +2534,84 @@ export type WhyReport = {
  */
 export type WhyRun = {
     /**
-     * False for the run that was given.
+     * True for the reduced run, and false for the original.
      */
     isReduced: boolean,
     /**
-     * The step of the violation.
+     * The step at which the property is violated, which is the length of the analysed run.
      */
     length: number,
     /**
-     * Why the property is false there.
+     * Why the property is false at the step of the violation.
      */
     reason: Phrase,
     /**
-     * The result in a sentence or two.
+     * The headline of the explanation, in a sentence or two.
      */
     summary: Phrase,
     /**
-     * The size of the sample: "400 random futures a step".
+     * The sample size in words, such as "400 random futures a step".
      */
     sample: Phrase,
     /**
-     * What may happen in a future, and how long it is.
+     * A description of what may happen in a random continuation, and of how long one is.
      */
     faultModel: Phrase,
     /**
-     * The steps that were sampled, in order: all of a short run, some of a long one.
+     * How many random continuations fail from each sampled step, in step order. All steps of a short run are
+     * sampled, and some of a long one.
      */
     curve: Array<WhyShare>,
     /**
-     * The largest significant rises of the curve, in the order of their steps.
+     * The steps at which the chance of failure rises most, in step order.
      */
     jumps: Array<WhyJump>,
     /**
-     * The step whose code to read first: that of the headline, if it names one.
+     * The step whose code the user should read first. It is the step in the headline, if that names one.
      */
     suspect: number,
     /**
-     * The step from which every sampled future fails, if that is before the violation.
+     * The step from which all sampled continuations fail; `None` unless that is before the violation.
      */
     noEscapeFrom: number | null,
     /**
-     * True if random futures almost never fail for most of the run.
+     * True if random continuations almost never fail from most steps of the run.
      */
     isRare: boolean,
     /**
-     * For such a run, if it is short, the distances that are known so far, in the order of their steps.
+     * The smallest number of further steps to the violation, for each step measured so far, in step order.
+     * Empty unless the run is short and `is_rare` is true.
      */
     distances: Array<WhyDistance>,
     /**
-     * What may happen in the search for those.
+     * A description of the events that the search for `distances` may take.
      */
     searchModel: Phrase,
     /**
-     * The rules that were off, each at the step where it would have decided.
+     * The protocol rules that were switched off, each with the step at which it would have applied.
      */
     missingRules: Array<WhyMissingRule>,
     /**
-     * The step of the largest jump, by the factor of its rise.
+     * The step at which the chance of failure rises by the largest factor; `None` without a significant
+     * rise.
      */
     turningStep: number | null,
 };
 
 /**
- * The futures of one step.
+ * How many random continuations from one step end in the violation.
  */
 export type WhyShare = {
     /**
-     * The step.
+     * The step after which the continuations start.
      */
     step: number,
     /**
-     * The number of futures that were run.
+     * The number of random continuations that were run.
      */
     futures: number,
     /**
-     * The number of those that end in the violation.
+     * The number of continuations that ended in the violation.
      */
     failed: number,
 };
@@ -2594,15 +2631,15 @@ export type Words = {
 };
 
 /**
- * A workload that the protocol can carry.
+ * A client workload that the protocol supports.
  */
 export type WorkloadView = {
     /**
-     * Its name.
+     * The workload's name in scenario syntax.
      */
     id: string,
     /**
-     * A description.
+     * A description of the workload for the user.
      */
     text: string,
 };
@@ -2937,6 +2974,32 @@ export type PictureView = {
 };
 
 /**
+ * The verdicts on several consistency models or isolation levels, taken together. Each is named by its id.
+ */
+export type Ranking = {
+    /**
+     * The models that were ranked, each before those that it implies.
+     */
+    ids: Array<string>,
+    /**
+     * The models that hold, without those that another of them implies.
+     */
+    strongest: Array<string>,
+    /**
+     * The violated models, without those that imply another of them.
+     */
+    weakest: Array<string>,
+    /**
+     * The models that no verdict settles. Of those that do not apply, only the first of `ids` is listed.
+     */
+    undecided: Array<string>,
+    /**
+     * The violated model that a summary should name, if any is violated.
+     */
+    broken: string | null,
+};
+
+/**
  * The progress of checking a history against a list of models.
  */
 export type Standing = {
@@ -3047,18 +3110,18 @@ export type Conclusion = {
 
 
 /**
- * A search for the shortest run to something. See [`Exploration`].
+ * A state-space search for a run that violates a property or reaches a goal. See [`Exploration`].
  */
 export class Explorer {
     private constructor();
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * Expands up to so many states; how far it is then, in a word.
+     * Expands about `states` more states, and returns a keyword that says whether and how the search ended.
      */
     advance(states: number): string;
     /**
-     * What the found run assumes; without one, what was not checked.
+     * The assumptions of the run that was found or, if none was found, what the search did not check.
      */
     caveats(): Caveat[];
     /**
@@ -3067,7 +3130,12 @@ export class Explorer {
      */
     conclusion(is_goal?: boolean | null): Conclusion;
     /**
-     * The link of a run to a dead end, if the search has met one.
+     * The run that the search found; null if it found nothing. If both `title` and `note` are given, the run
+     * gets that title and that closing note. They count as Chinese if `language` is `zh`, else as English.
+     */
+    counterexample(language?: string | null, title?: string | null, note?: string | null): Counterexample | null;
+    /**
+     * A share link to a run that ends in a dead-end state, if the search has found one.
      */
     deadEndLink(): string | undefined;
     /**
@@ -3075,11 +3143,12 @@ export class Explorer {
      */
     doubt(is_goal: boolean): string | undefined;
     /**
-     * A search from where the steps of a scenario end, for what the request's lines say.
+     * Starts a search from the state after a scenario's last step. `request` has one option per line.
      */
     static fromText(text: string, request: string): Explorer;
     /**
-     * What the finished search means for a task's goal, or for a property that must always hold.
+     * Grades a task's requirement by this finished search. `is_goal` is true for a state that must be
+     * reachable, and false for a property that must always hold.
      */
     grade(is_goal: boolean): "met" | "failed" | "undecided";
     /**
@@ -3087,14 +3156,9 @@ export class Explorer {
      */
     isRandomised(): boolean;
     /**
-     * Each property with its verdict, the assumptions, and how much of the source ran.
+     * The verdict on each property, the search's assumptions, and its coverage of the source code.
      */
     report(): SearchReport | null;
-    /**
-     * The run to what was found, under a title and with a note at its end if both are given, in English or
-     * in the language of these letters; null where nothing was found.
-     */
-    story(language?: string | null, title?: string | null, note?: string | null): Story | null;
     /**
      * The progress so far.
      */
@@ -3102,14 +3166,14 @@ export class Explorer {
 }
 
 /**
- * A history that is judged in slices. See [`report::Judging`].
+ * An incremental check of a history, which keeps the page responsive. See [`report::Judging`].
  */
 export class Judging {
     private constructor();
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * Goes on for about so many steps, or to the next verdict.
+     * Continues the check for about `steps` steps, or until the next verdict.
      */
     advance(steps: number): Standing;
     /**
@@ -3117,45 +3181,49 @@ export class Judging {
      */
     conclusion(): Conclusion;
     /**
-     * The dependency cycle that violates that model or level, as HTML.
+     * The dependency cycle that violates the consistency model or isolation level `model`, as HTML.
      */
     cycle(model: string): CycleView;
     /**
-     * The facts of the history.
+     * Summary information about the parsed history.
      */
     facts(): Facts;
     /**
-     * Reads a history. Format and object are guessed where they are absent; `models` names models with
-     * blanks between them, and empty all. The limits are those of each model.
+     * Parses a history. `format` and `object` are detected if absent. `models` lists the consistency models
+     * to check, separated by spaces; empty means all. `steps` and `memory_bytes` limit each model's check.
      */
     static fromText(text: string, format: string | null | undefined, object: string | null | undefined, models: string, steps: number, memory_bytes: number): Judging;
     /**
-     * Judges transactions by all levels of isolation at once; empty for other histories.
+     * Checks a transactional history against all isolation levels at once; empty for other histories.
      */
     levels(): LevelView[];
     /**
-     * The whole history at a glance, with the operations that violate that model or level.
+     * An overview of the whole history, which marks the operations that violate the model or level `model`.
      */
     overview(model: string): Overview;
     /**
-     * The same picture as HTML: the clients' names and an SVG, with classes and without styles.
+     * The diagram of `picture` as HTML: the clients' names and an SVG, with CSS classes but no styles.
      */
     pictureMarkup(model: string): string;
     /**
-     * The history drawn, with the verdict of that model.
+     * The data for a diagram of the history, with the verdict for the consistency model `model`.
      */
     picture(model: string): PictureView;
+    /**
+     * The strongest models or isolation levels that hold so far, and the weakest that are violated.
+     */
+    ranking(): Ranking;
 }
 
 /**
- * A session with a scenario. See [`Session`]; moments are numbers of actions.
+ * An open scenario and its run; see [`Session`]. A step's `index` is the number of actions applied so far.
  */
 export class Playground {
     private constructor();
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * The scenario as the page shows it.
+     * The scenario's title, description and configuration, for display.
      */
     about(): About;
     /**
@@ -3163,18 +3231,18 @@ export class Playground {
      */
     act(action: {type: string, [name: string]: unknown}): void;
     /**
-     * The result of an action that would happen now; nothing changes. Takes its word as in
-     * [`Playground::act`], the message, node or client that it is about, its timer or command, its
-     * operation. What belongs to a part takes no JavaScript object.
+     * Previews the result of an action without applying it. `word` is the action's `type`, as in
+     * [`Playground::act`]; `about` is its message, node or client; `timer` is its timer or command. These
+     * are separate parameters because a lazily loaded function cannot take a JavaScript object.
      */
     after(word: string, about: number, timer: number, operation?: string | null): After;
     /**
-     * Chooses between phrases and English strings for the texts in all later answers. Returns the
-     * former choice.
+     * Sets whether later calls return messages as translatable phrases (a template with arguments) or as
+     * plain English strings. Returns the previous setting.
      */
     static answerInPhrases(as_phrases: boolean): boolean;
     /**
-     * True if nothing is recorded ahead.
+     * True if the current branch has no recorded action after the current step.
      */
     atEnd(): boolean;
     /**
@@ -3182,23 +3250,24 @@ export class Playground {
      */
     static beginLink(link: string): Playground;
     /**
-     * As `rewritten`, without the replay: call `rewrite` on the result until it is over.
+     * Like `rewritten`, but does not replay the run yet. Call `rewrite` on the result until it returns 1000.
      */
     beginRewriting(source: string): Playground;
     /**
-     * As `fromText`, without the replay: call `replay` until it is over, or `stop`.
+     * Like `fromText`, but does not replay the run yet. Call `replay` until it returns 1000, or call `stop`.
      */
     static beginText(text: string): Playground;
     /**
-     * The bounds that were reached, in words.
+     * A description of each limit that the run has reached, such as the maximum number of actions.
      */
     bounds(): string[];
     /**
-     * Adds a run that shares `from` steps with the present branch as a new branch, and goes to the fork.
+     * Adds the scenario `text`, whose first `from` steps equal those of the current branch, as a new branch,
+     * and moves to the step where the two fork.
      */
     branchLike(text: string, from: number): void;
     /**
-     * All branches.
+     * All branches of the run. A branch starts when the user rewinds and takes a different action.
      */
     branches(): BranchView[];
     /**
@@ -3210,15 +3279,16 @@ export class Playground {
      */
     caveats(): Caveat[];
     /**
-     * The scenario's text with one line of its header changed.
+     * The scenario's text with one header line, such as `nodes 5`, added or replaced.
      */
     changed(line: string): string;
     /**
-     * The search of that check; `cell` is as for `searchForm`.
+     * The search that the code editor's check runs. `cell` is as for `searchForm`.
      */
     checkPlan(cell?: string | null): SearchPlan;
     /**
-     * The text for the editor's check, without the rules in `off`, between which are spaces.
+     * The scenario text from which the code editor's check searches. `off` lists the rules to disable,
+     * separated by spaces.
      */
     checkStart(off: string): string;
     /**
@@ -3226,22 +3296,27 @@ export class Playground {
      */
     checks(): CheckState[];
     /**
-     * Sets the outcome of a node's next choice that has none yet; if `is_initial`, in its first `on_start`.
+     * Fixes the outcome of a node's next undecided nondeterministic choice. With `is_initial`, the choice is
+     * one in the node's first `on_start` handler, which runs again.
      */
     choose(node: number, outcome: number, is_initial: boolean): void;
     /**
-     * The clients.
+     * The state of each client at the current step, for display.
      */
     clients(): ClientFrame[];
     /**
-     * The code that the present step ran, opened `at` its `handler` or its `invariant`. Before that, the
-     * field `line` goes to where that line next runs after `trace` and `position`, at most `until` a
-     * step, and `field` to where that field of `node` last changed: with `earlier`, before the present
-     * step. With `playing`, liveness is not checked.
+     * The source code that the current step executed. `fields` holds `name=value` options, separated by NUL:
+     *
+     * - `at` opens the view at the step's `handler` or at its `invariant`.
+     * - `line` first moves to the next execution of that line after `trace` and `position`, looking no
+     *   further than the step `until`.
+     * - `field` first moves to the last change of that field of `node`; with `earlier`, to the last change
+     *   before the current step.
+     * - `playing` skips the liveness check.
      */
     code(fields: string): CodeView;
     /**
-     * The present moment.
+     * The current position in the run: its branch and step.
      */
     cursor(): CursorView;
     /**
@@ -3249,27 +3324,32 @@ export class Playground {
      */
     cuts(): number[][];
     /**
-     * The action that leads from a moment to the next, in one line.
+     * A one-line description of the action that leads from step `index` of a branch to the next step.
      */
     describe(branch: number, index: number): string;
     /**
-     * A scenario's text with the fields `title`, `title.zh`, `about` and `about.zh` in its header.
+     * A scenario's text with its title and description set from the form fields `title`, `title.zh`, `about`
+     * and `about.zh`.
      */
     static described(text: string, fields: string): string;
     /**
-     * The possible actions, and what handlers have chosen, printed and recorded.
+     * The protocol's descriptor, which lists its rules, invariants and settings.
+     */
+    descriptor(): Descriptor;
+    /**
+     * The model's enabled actions, and what its handlers have chosen, printed and recorded.
      */
     design(): DesignView;
     /**
-     * The diagram's records of the actions `from..to`, nine numbers each.
+     * The actions `from..to` of a branch, as a flat array with nine numbers each; see [`Session::diagram`].
      */
     diagram(branch: number, from: number, to: number): Int32Array;
     /**
-     * The place where the replay of a link differed from the recorded run.
+     * Describes where the replay differed from the recorded run; undefined if it did not.
      */
     divergence(): string | undefined;
     /**
-     * Why it would be wrong to say of this run without a violation that its invariants hold, if it would.
+     * Why the absence of a violation does not show that the invariants hold; undefined if it does.
      */
     doubt(): string | undefined;
     /**
@@ -3277,35 +3357,35 @@ export class Playground {
      */
     edit(node: number, text: string, caret?: number | null): void;
     /**
-     * The scenario's expectations. With a bound on `work`, some may stay open until a later call.
+     * The results of the scenario's `expect` lines. `work` limits the effort; a later call checks the rest.
      */
     expectations(work?: number | null): ExpectationView[];
     /**
-     * The first function of the source's figure that fails at the steps `from..to`.
+     * The first error that the Python model's drawing functions raise at the steps `from..to`, or null.
      */
     figureFailure(from: number, to: number): TextProblem | null;
     /**
-     * All of them, one for each line.
+     * Like `figureFailure`, but returns the first error on each line of the source code.
      */
     figureFailures(from: number, to: number): TextProblem[];
     /**
-     * The run as 16 hexadecimal digits.
+     * The hash of the current simulation state, as 16 hexadecimal digits.
      */
     fingerprint(): string;
     /**
-     * The arithmetic that safety rests on.
+     * The formulas on which the protocol's safety rests, with this cluster's numbers filled in.
      */
     formulas(): Formula[];
     /**
-     * One action forward; false where nothing is left.
+     * Applies the next action. Returns false if there is none, or if it cannot be applied.
      */
     forward(): boolean;
     /**
-     * Opens a link.
+     * Opens the run that a share link encodes.
      */
     static fromLink(link: string): Playground;
     /**
-     * Opens the readable form; undefined where no protocol is named.
+     * Opens a URL query such as `?protocol=raft&nodes=5`; undefined if the query names no protocol.
      */
     static fromQuery(query: string): Playground | undefined;
     /**
@@ -3313,11 +3393,11 @@ export class Playground {
      */
     static fromText(text: string): Playground;
     /**
-     * The history up to the present moment, as lines of JSON.
+     * The history of client operations up to the current step, with one JSON value per line.
      */
     history(): string;
     /**
-     * A node now and before the last action; with `in_words`, a source's values are worded for a reader.
+     * A node's state now and before the last action. With `in_words`, Python values are formatted as prose.
      */
     inspect(node: number, in_words?: boolean | null): Inspection | null;
     /**
@@ -3325,28 +3405,30 @@ export class Playground {
      */
     invariantsConclusion(): Conclusion;
     /**
-     * One slice of the actions of `json`, after the first `from`.
+     * The next chunk of actions for the export that `json` returns, skipping the first `from` actions.
      */
     jsonActions(from: number): object[];
     /**
-     * The present branch in the format `consensus-playground/run`, with its link if it has one. Its
-     * `actions` are empty: they come from `jsonActions`.
+     * Exports the current branch in the JSON format `consensus-playground/run`, including `link` if given.
+     * The `actions` array is left empty: fetch it in chunks with `jsonActions`.
      */
     json(link?: string | null): object;
     /**
-     * The known counterexamples of the protocol, each with its filled form.
+     * The protocol's known counterexamples, each with the values of the search form that find it.
      */
     knownCounterexamples(): KnownCounterexample[];
     /**
-     * A message in flight; with `in_words`, a source's values are worded for a reader.
+     * The label of the message `id`, which is in flight now or, if `at` is given, at that step of this
+     * branch. With `in_words`, Python values are formatted for readers.
      */
-    label(id: number, in_words?: boolean | null): LabelView | null;
+    label(id: number, in_words?: boolean | null, at?: number | null): LabelView | null;
     /**
-     * At most `most` steps around the present one, without the `known` ones from `first` on.
+     * The diagram's events for at most `most` steps around the current one. The caller already has `known`
+     * steps starting at step `first`, so these are left out.
      */
     lanes(most: number, first: number, known: number): Lanes;
     /**
-     * The loop of a liveness counterexample.
+     * The repeating cycle of a liveness counterexample; null if the run has none.
      */
     lasso(): Lasso | null;
     /**
@@ -3354,15 +3436,15 @@ export class Playground {
      */
     last(): LastView;
     /**
-     * The messages that a liar can make now, one a line; undefined for an honest node.
+     * The messages that a Byzantine node can forge now, one per line; undefined for an honest node.
      */
     lies(node: number): string | undefined;
     /**
-     * The bound on work or memory at which the run cannot go on from the present moment, in words.
+     * Describes the work or memory limit that keeps the run from continuing; undefined if none does.
      */
     limit(): string | undefined;
     /**
-     * A link to the present branch, or only up to this moment.
+     * A share link to the current branch: all of it if `whole`, otherwise up to the current step.
      */
     link(whole: boolean): string;
     /**
@@ -3370,16 +3452,16 @@ export class Playground {
      */
     mermaidNotes(): string[];
     /**
-     * The present branch as a Mermaid sequence diagram. `notes` replaces those of `mermaidNotes`, with NUL
-     * between them.
+     * The current branch as a Mermaid sequence diagram. `notes` has a translation of each result of
+     * `mermaidNotes`, separated by NUL.
      */
     mermaid(notes?: string | null): string;
     /**
-     * The messages in flight, nine numbers each.
+     * The messages in flight, as a flat array with nine numbers each; see [`Session::messages`].
      */
     messages(): Int32Array;
     /**
-     * Measurements over the whole cluster now.
+     * Measurements of the whole cluster at the current step.
      */
     meters(): Meter[];
     /**
@@ -3387,11 +3469,11 @@ export class Playground {
      */
     metrics(): MetricsView;
     /**
-     * The rules that would have applied so far, had they been on.
+     * The disabled protocol rules that would have taken effect so far, had they been enabled.
      */
     missed(): MissedView[];
     /**
-     * The scenario that the page's form for a new run describes.
+     * The text of the scenario that the fields of the page's form for a new run describe.
      */
     newRun(fields: string): string;
     /**
@@ -3399,28 +3481,29 @@ export class Playground {
      */
     nextMs(): number | undefined;
     /**
-     * The next action; null where nothing happens by itself.
+     * The next action that is recorded or due; null if there is none.
      */
     next(): NextView | null;
     /**
-     * The nodes.
+     * The state of each node at the current step, for display.
      */
     nodes(): NodeFrame[];
     /**
-     * How many rules are off that an invariant needs, or that were switched off during the run.
+     * The number of disabled rules that an invariant needs, or that were disabled during the run.
      */
     notableRulesOff(): number;
     /**
-     * The narration at this moment, or null.
+     * The scenario's explanatory note for the current step, or null.
      */
     note(): NoteView | null;
     /**
-     * All narration of the present branch.
+     * All explanatory notes of the current branch.
      */
     notes(): NoteView[];
     /**
-     * The next choice that an action would meet. Takes the action's fields, with the `outcomes` that
-     * have been picked and their `chooser`. Nothing changes.
+     * The next nondeterministic choice that an action would have to make; null if there is none, or if the
+     * action is impossible. `fields` describes the action, the `outcomes` picked so far, and the node that
+     * picks them (`chooser`). The run does not change.
      */
     openChoice(fields: string): OpenChoice | null;
     /**
@@ -3428,53 +3511,53 @@ export class Playground {
      */
     operations(branch: number): OperationView[];
     /**
-     * As `runUntil`, but it stops early when it has done the work of a frame.
+     * Like `runUntil`, but stops early once it has used the work budget of one animation frame.
      */
     playUntil(ms: number): number;
     /**
-     * The rules with which the same run keeps an invariant that it has broken.
+     * The disabled rules that, if enabled, would have kept this run from violating `invariant`.
      */
     preventions(invariant: string): PreventionView[];
     /**
-     * The text that defines the protocol; undefined where the protocol is built in.
+     * The protocol's source code; undefined if the protocol is compiled into the simulator.
      */
     program(): string | undefined;
     /**
-     * The modules of a text's QR code, a square row by row; undefined where it is too long for one.
+     * A text's QR code, row by row, with 1 for each dark square; undefined if the text is too long.
      */
     static qrModules(text: string): Uint8Array | undefined;
     /**
-     * The readable form, where it loses nothing.
+     * The run as a URL query such as `?protocol=raft&nodes=5`; undefined if a query cannot express it.
      */
     query(): string | undefined;
     /**
-     * The next question about the future of this run; null if nothing notable happens soon.
+     * A quiz question about what happens next in this run; null if nothing notable happens soon.
      */
     quiz(): Quiz | null;
     /**
-     * The first moment from `from` to the present one at which all goals hold, each on a line; null where
+     * The first step, from `from` to the current one, at which all `goals` (one per line) hold; null if
      * there is none.
      */
     reached(goals: string, from: number): number | null;
     /**
-     * Plays the run again with a rule on from a moment on, as a branch, and goes to its beginning.
+     * Replays the run as a new branch with `rule` enabled from step `from`, and moves to the branch's start.
      */
     replayWith(rule: string, from: number): void;
     /**
-     * Replays for a few milliseconds. Returns the progress per mille: 1000 when it is over.
+     * Continues the replay for a few milliseconds. Returns the progress in thousandths: 1000 means finished.
      */
     replay(): number;
     /**
-     * As `replay`, for the result of `before.beginRewriting`.
+     * Like `replay`, for a `Playground` that `before.beginRewriting` returned.
      */
     rewrite(before: Playground): number;
     /**
-     * This run with another text for its protocol; `divergence` of what is returned says where it goes
-     * another way.
+     * Replays this run with other source code for its protocol. Call `divergence` on the result to learn
+     * where the new run differs.
      */
     rewritten(source: string): Playground;
     /**
-     * The rules that hold now.
+     * The protocol's rules, and whether each is enabled at the current step.
      */
     rules(): RuleState[];
     /**
@@ -3482,44 +3565,48 @@ export class Playground {
      */
     runUntil(ms: number): number;
     /**
-     * The defaults of the page's search form. `cell` has the request of the open cell of a table.
+     * The default values of the page's search form. If the run comes from a cell of a table of designs,
+     * `cell` has that cell's search options.
      */
     searchForm(cell?: string | null): SearchForm;
     /**
-     * The options of a search: budgets by kind of event, operations on offer, reductions.
+     * The search options for this scenario: budgets per kind of event, client operations, and reductions.
      */
     searchOptions(): SearchOptions;
     /**
-     * The searches that the fields of a `SearchForm` ask for, on so many workers.
+     * Turns the fields of a `SearchForm` into the searches to run on `workers` web workers. `is_known` is
+     * true if the form is that of a known counterexample, which needs only one search.
      */
     searchPlan(fields: string, is_known: boolean, workers: number): SearchPlan;
     /**
-     * The text for a search from the start of the run, with the rules off that are off now, and `rule` too.
+     * The scenario text for a search from the run's initial state. The rules that are disabled at the
+     * current step stay disabled, and `rule` is disabled too.
      */
     searchStart(rule?: string | null): string;
     /**
-     * The text from which a search begins: the run up to this moment.
+     * The scenario text of the run up to the current step, for a search that continues from there.
      */
     searchText(): string;
     /**
-     * Goes to a moment.
+     * Moves to the state after the first `index` actions of `branch`.
      */
     seek(branch: number, index: number): void;
     /**
-     * Names the actions by which a person changed the run: branch and index of the moment after each, oldest
-     * first. Texts and links then say where the run leaves its notes.
+     * Records the actions by which the user changed the run, oldest first. `moments` has two numbers for
+     * each: the branch and the step index after the action. Exported text and links then mark where the run
+     * departs from the one that its notes describe.
      */
     setInterventions(moments: Uint32Array | number[]): void;
     /**
-     * Tells where the page's clock stands between two actions.
+     * Sets the time, in milliseconds, that playback has reached between the last action and the next.
      */
     setNow(ms: number): void;
     /**
-     * Lets things happen by themselves from now on (`by-time`), or not (`by-hand`).
+     * Sets the scheduling mode: messages and timers are automatic (`by-time`) or manual (`by-hand`).
      */
     setPace(word: string): void;
     /**
-     * Replaces the title, in English and in Chinese; either may be empty. Texts and links contain it.
+     * Sets the run's English and Chinese titles; either may be empty. Exported text and links include them.
      */
     setTitle(en: string, zh: string): void;
     /**
@@ -3527,36 +3614,35 @@ export class Playground {
      */
     setup(): Setup;
     /**
-     * The protocol's description.
-     */
-    sheet(): Sheet;
-    /**
-     * For each node the moment at which it records its part of a snapshot, or 0; empty without snapshots.
+     * For each node, the step at which it records its state for a distributed snapshot, or 0 if it does not.
+     * Empty unless the model declares `show(cut = …)`.
      */
     snapshotCut(): Uint32Array;
     /**
-     * The status of each node at a moment: 0 up, 1 paused, 2 crashed.
+     * The status of each node after `index` actions of a branch: 0 up, 1 paused, 2 crashed.
      */
     statuses(branch: number, index: number): Uint8Array;
     /**
-     * Ends a replay that is not over, or has thrown the code `bound`. The run keeps its actions so far.
+     * Abandons a replay that is unfinished, or that threw an error with the code `bound`. The run keeps the
+     * actions replayed so far.
      */
     stop(): void;
     /**
-     * The present branch as text.
+     * The current branch of the run, as scenario text.
      */
     text(): string;
     /**
-     * Actions of the present branch, a line each.
+     * The time and a one-line description of each of the actions `from..to` of the current branch.
      */
     transcript(from: number, to: number): string[];
     /**
-     * The schedule of transactions that the source shows, with the history checker's verdict at each level.
+     * The schedule of transactions that the Python model displays, with the history checker's verdict at
+     * each isolation level; null if the model displays no schedule.
      */
     versions(): VersionsView | null;
     /**
-     * The scenario's text with one field changed: one of `Setup`, `nodes`, `clients`, `seed`, `network`,
-     * `rest`, `busyWorkload`, or `setting.` and the id of a protocol's setting.
+     * The scenario's text with one configuration field set to `value`. `field` is a field of `Setup`, or
+     * `nodes`, `clients`, `seed`, `network`, `rest`, `busyWorkload`, or `setting.ID` for a protocol setting.
      */
     withSetup(field: string, value: string): string;
 }
@@ -3564,49 +3650,51 @@ export class Playground {
 declare function __wbg_reset_state(): void;
 
 /**
- * Adds the parsed file `scenarios/frozen/NAME.json`. An error of the kind `frozen` has the names that a call
- * lacks in its `code`, separated by spaces.
+ * Adds the parsed content of the archive file `scenarios/frozen/NAME.json`. A call that lacks such files
+ * throws an error of the kind `frozen`, whose `code` has their names, separated by spaces.
  */
 export function addFrozen(name: string, content: string[]): void;
 
 /**
- * Lets scenarios and links name the module in this file. Returns the text of an empty scenario of it, whose
- * last word is the module's name with its hash.
+ * Registers the WebAssembly module in `file`, so that scenarios and links can name it as their protocol.
+ * Returns the text of an empty scenario for it, whose last word is the module's name with its hash.
  *
  * # Errors
- * Why the file is no such module.
+ * The file is not a valid protocol module.
  */
 export function addModule(file: Uint8Array | number[]): string;
 
 /**
- * Reads a teacher's task, or a student's answer to it, from a protocol's text.
+ * Parses a teacher's task, or a student's answer to it, from a protocol's source code.
  *
  * # Errors
- * The mistake in the text, with its line.
+ * The source code is invalid; the error has the line and column.
  */
 export function assignmentOf(source: string): Assignment;
 
 /**
- * Three runs under one script, after an edit of it. An empty script is the one that the figure opens with.
+ * Applies `edit` to a script of client requests and a partition, and runs the result under strong, weak and
+ * eventual consistency. An empty `script` stands for the default script.
  *
  * # Errors
- * What is wrong with the script or the edit.
+ * The script or the edit is invalid.
  */
 export function bandsOf(script: string, edit: string): Bands;
 
 /**
- * Applies `count` actions of a scenario's run by time, for measuring; returns the fingerprint.
+ * For benchmarks: applies `count` actions of a scenario in time order, and returns the final state's hash.
  *
  * # Errors
- * The fault in the text.
+ * The scenario's text is invalid, or cannot be run.
  */
 export function benchmarkActions(text: string, count: number): string;
 
 /**
- * Reads a history and judges it so many times, for measuring; returns whether it is linearizable.
+ * For benchmarks: parses a history and checks it `rounds` times. Returns whether it is linearizable, or
+ * undefined if that was not decided.
  *
  * # Errors
- * The fault in the text.
+ * The history cannot be parsed.
  */
 export function benchmarkHistory(text: string, rounds: number): boolean | undefined;
 
@@ -3616,16 +3704,16 @@ export function benchmarkHistory(text: string, rounds: number): boolean | undefi
 export function consistencyModels(): Models;
 
 /**
- * The exports of this instance for other modules: a protocol's own module is instantiated
- * with it. After a panic it is another.
+ * The exports of this WebAssembly instance, which each lazily loaded protocol module imports. A panic
+ * replaces the instance, and with it these exports.
  */
 export function coreExports(): WebAssembly.ModuleImports;
 
 /**
- * Reads a chapter of the course.
+ * Parses the text of a course chapter.
  *
  * # Errors
- * The fault in the text, with its place.
+ * The text is invalid; the message says where.
  */
 export function courseChapter(text: string): Chapter;
 
@@ -3635,29 +3723,30 @@ export function courseChapter(text: string): Chapter;
 export function fileKind(name: string, head: Uint8Array | number[]): string;
 
 /**
- * The request of the search behind a challenge's hint.
+ * The options, one per line, of the state-space search that computes a hint for a challenge. `start` is the
+ * challenge's scenario, and `solution` has the steps that solve it.
  *
  * # Errors
- * A start or a solution that cannot be carried out.
+ * The scenario or the solution cannot be parsed or run.
  */
 export function hintRequest(start: string, solution: string, goals: string): string;
 
 /**
- * The files that make the history of a folder, among paths with NUL between them; null if there is none.
+ * Picks the files that hold the history among a folder's NUL-separated `paths`; null if there are none.
  */
 export function historyIn(paths: string): HistoryFiles | null;
 
 /**
- * Judges a history that others recorded, as `consensus-playground history` does. The words are those
- * of its options; format and object are guessed where they are absent.
+ * Checks a recorded history, as `consensus-playground history` does. The parameters take the values of that
+ * command's options. `format` and `object` are detected if absent; `guarantee` defaults to `linearizable`.
  *
  * # Errors
- * The fault in the text, with its line.
+ * The history cannot be parsed, or an option is invalid.
  */
 export function judgeHistory(text: string, format?: string | null, object?: string | null, guarantee?: string | null): JudgedFile;
 
 /**
- * Tells that the code that judges histories is there from now on.
+ * Records that the page has loaded the WebAssembly code of the history checker.
  */
 export function judgeLoaded(): void;
 
@@ -3672,62 +3761,62 @@ export function lastPanic(): string | undefined;
 export function panicOnPurpose(): void;
 
 /**
- * Called in place of what belongs to a part that is not there: throws which one, before anything
- * else has happened.
+ * The stub behind each export of a lazily loaded part that has not been fetched yet. It throws an error
+ * whose `code` names the part, before any state has changed.
  */
 export function partMissing(part: number): void;
 
 /**
- * Tells that the code of a protocol is there from now on.
+ * Records that the page has loaded the WebAssembly code of the protocol `id`.
  */
 export function protocolLoaded(id: string): void;
 
 /**
- * All that is wrong with a protocol's text, by line.
+ * All diagnostics for a protocol's source code, each with its line.
  *
  * # Errors
- * The code for it has to be fetched first.
+ * Lazily loaded code that the parser needs has not been fetched yet.
  */
 export function protocolProblems(source: string): TextProblem[];
 
 /**
- * Reads a protocol's text while it is typed: its problem, and the names for completion. See
- * [`crate::page::session::protocol_text`].
+ * Parses a protocol's source code for the editor, and returns its error, if any, and the names for
+ * autocompletion. See [`crate::session::protocol_text`].
  *
  * # Errors
- * The code for it has to be fetched first.
+ * Lazily loaded code that the parser needs has not been fetched yet.
  */
 export function protocolText(source: string): ProtocolText;
 
 /**
- * The reasons for the `count` steps that the scenario `found` adds to the scenario `start`.
+ * Explains each of the `count` steps that the scenario `found` adds to the scenario `start`.
  *
  * # Errors
- * The mistake in a text.
+ * The text of either scenario is invalid.
  */
 export function reasonsOf(start: string, found: string, count: number): StepReason[];
 
 /**
- * The query and the fragment of an address, without the additions of chat and mail programs.
+ * The query and fragment of a URL, without what chat and mail programs add, such as tracking parameters.
  */
 export function repairedAddress(address: string): string;
 
 /**
- * The request of the search that decides the requirement at `index` of a task.
+ * The options, one per line, of the state-space search that checks a task's requirement at `index`.
  *
  * # Errors
- * The mistake in the text, with its line; or there is no such requirement.
+ * The source code is invalid, or the task has no such requirement.
  */
 export function requirementRequest(source: string, index: number): string;
 
 /**
- * The notes on the round trips of a scenario's text that are rounded.
+ * A notice for each round-trip time in a scenario's text that the simulator has to round.
  */
 export function roundingNotes(text: string): string[];
 
 /**
- * The way to open a link, export, replay or document with one link: `link`, `text`, `query` or `page`,
- * followed by the value to open. Empty for any other document.
+ * How to open the run in a file, as `[method, value]`. The method is `link`, `text`, `query`, `page` or, for
+ * SQL, `draft`. The result is empty for a document that does not contain exactly one link.
  *
  * # Errors
  * The file is damaged, or holds no run.
@@ -3735,10 +3824,10 @@ export function roundingNotes(text: string): string[];
 export function routeOf(name: string, text: string): string[];
 
 /**
- * A shipped protocol's text by its name.
+ * The source code of the built-in Python model called `name`.
  *
  * # Errors
- * There is none of that name, or the code with them has to be fetched first.
+ * There is no model of that name, or it has not been fetched yet.
  */
 export function shippedText(name: string): string;
 
@@ -3746,12 +3835,12 @@ export function shippedText(name: string): string;
  * The shortest link to the same run.
  *
  * # Errors
- * A damaged link, or the files to give to `addFrozen`.
+ * The link is damaged, or archive files are missing and must first be passed to `addFrozen`.
  */
 export function shortenLink(link: string): string;
 
 /**
- * Tells that the code that reads `site` and `rtt` lines is there from now on.
+ * Records that the page has loaded the code that parses a scenario's `site` and `rtt` lines.
  */
 export function sitesLoaded(): void;
 
@@ -3761,32 +3850,39 @@ export function sitesLoaded(): void;
 export function start(): void;
 
 /**
- * Latency and staleness of a scenario's cluster over so many seeds.
+ * Measures the latency and the stale reads of a scenario's cluster with each seed from 1 to `seeds`.
  *
  * # Errors
- * The mistake in the text, or a protocol without a register.
+ * The scenario is invalid, its cluster cannot start, or its protocol has no read/write register.
  */
 export function surveyOf(scenario: string, seeds: number): Survey;
 
 /**
- * The verdict on a task, from the conclusion on each requirement. A missing one is inconclusive.
+ * Combines the conclusions on a task's requirements into one verdict. An undefined conclusion counts as
+ * inconclusive.
  *
  * # Errors
- * A part is no conclusion.
+ * `parts` is not an array of conclusions.
  */
 export function taskConclusion(parts: (Conclusion | undefined)[]): Conclusion;
 
 /**
- * Runs a scenario's text and prints its transcript, as `consensus-playground run` does.
+ * Tells whether source code is a task, and where its gaps are.
+ */
+export function taskMarks(source: string): TaskMarks;
+
+/**
+ * Runs a scenario's text and returns its transcript, as `consensus-playground run` prints it.
  *
  * # Errors
- * The fault in the text.
+ * The scenario's text is invalid, or code that it needs has not been fetched yet.
  */
 export function transcriptOf(text: string): string;
 
 /**
- * Answers the field `request`. `violated`, `failure` and `start` take a scenario's text; `advance`,
- * `scenario`, `escape` and `picture` are about the analysis that was started last.
+ * Handles the request that the field `request` names. `violated`, `failure` and `start` take a scenario's
+ * `text`. `advance`, `explain`, `scenario`, `escape`, `picture` and `diagram` refer to the analysis that was
+ * started last.
  *
  * # Errors
  * The text is invalid or shows no violation, or there is no such request or run.
@@ -3815,13 +3911,13 @@ export interface InitOutput {
     readonly explorer_advance: (a: number, b: number) => [number, number];
     readonly explorer_caveats: (a: number) => [number, number, number];
     readonly explorer_conclusion: (a: number, b: number) => [number, number, number];
+    readonly explorer_counterexample: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number, number];
     readonly explorer_deadEndLink: (a: number) => [number, number];
     readonly explorer_doubt: (a: number, b: number) => [number, number, number];
     readonly explorer_fromText: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly explorer_grade: (a: number, b: number) => [number, number, number];
     readonly explorer_isRandomised: (a: number) => number;
     readonly explorer_report: (a: number) => [number, number, number];
-    readonly explorer_story: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number, number];
     readonly explorer_view: (a: number) => [number, number, number];
     readonly failuresAnswer: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly fileKind: (a: number, b: number, c: number, d: number) => [number, number];
@@ -3839,6 +3935,7 @@ export interface InitOutput {
     readonly judging_picture: (a: number, b: number, c: number) => [number, number, number];
     readonly judging_pictureMarkup: (a: number, b: number, c: number) => [number, number];
     readonly judging_preview: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
+    readonly judging_ranking: (a: number) => [number, number, number];
     readonly lastPanic: () => [number, number];
     readonly linkOfSide: (a: number, b: number, c: number, d: number) => [number, number, number, number];
     readonly panicOnPurpose: () => void;
@@ -3869,6 +3966,7 @@ export interface InitOutput {
     readonly playground_deleteStep: (a: number, b: number) => [number, number];
     readonly playground_describe: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_described: (a: number, b: number, c: number, d: number) => [number, number, number, number];
+    readonly playground_descriptor: (a: number) => [number, number, number];
     readonly playground_design: (a: number) => [number, number, number];
     readonly playground_diagram: (a: number, b: number, c: number, d: number) => any;
     readonly playground_divergence: (a: number) => [number, number, number];
@@ -3893,7 +3991,7 @@ export interface InitOutput {
     readonly playground_jsonActions: (a: number, b: number) => [number, number, number];
     readonly playground_keepLaterSteps: (a: number, b: number, c: number) => [number, number];
     readonly playground_knownCounterexamples: (a: number) => [number, number, number];
-    readonly playground_label: (a: number, b: number, c: number) => [number, number, number];
+    readonly playground_label: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly playground_lanes: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly playground_lasso: (a: number) => [number, number, number];
     readonly playground_last: (a: number) => [number, number, number];
@@ -3956,7 +4054,6 @@ export interface InitOutput {
     readonly playground_setPace: (a: number, b: number, c: number) => void;
     readonly playground_setTitle: (a: number, b: number, c: number, d: number, e: number) => [number, number];
     readonly playground_setup: (a: number) => [number, number, number];
-    readonly playground_sheet: (a: number) => [number, number, number];
     readonly playground_sites: (a: number) => [number, number, number];
     readonly playground_situation: (a: number, b: number) => [number, number, number];
     readonly playground_slides: (a: number) => [number, number, number];
@@ -3991,6 +4088,7 @@ export interface InitOutput {
     readonly symmetryLoaded: () => void;
     readonly tableAnswer: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly taskConclusion: (a: any) => [number, number, number];
+    readonly taskMarks: (a: number, b: number) => [number, number, number];
     readonly tracerLoaded: () => void;
     readonly transcriptOf: (a: number, b: number) => [number, number, number, number];
     readonly trialsOf: (a: number, b: number, c: number) => [number, number, number, number];

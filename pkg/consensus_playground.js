@@ -1,7 +1,7 @@
 /* @ts-self-types="./consensus_playground.d.ts" */
 
 /**
- * A search for the shortest run to something. See [`Exploration`].
+ * A state-space search for a run that violates a property or reaches a goal. See [`Exploration`].
  */
 export class Explorer {
     static __wrap(ptr) {
@@ -25,7 +25,7 @@ export class Explorer {
 
     }
     /**
-     * Expands up to so many states; how far it is then, in a word.
+     * Expands about `states` more states, and returns a keyword that says whether and how the search ended.
      * @param {number} states
      * @returns {string}
      */
@@ -48,7 +48,7 @@ export class Explorer {
         }
     }
     /**
-     * What the found run assumes; without one, what was not checked.
+     * The assumptions of the run that was found or, if none was found, what the search did not check.
      * @returns {Caveat[]}
      */
     caveats() {
@@ -82,7 +82,41 @@ export class Explorer {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The link of a run to a dead end, if the search has met one.
+     * The run that the search found; null if it found nothing. If both `title` and `note` are given, the run
+     * gets that title and that closing note. They count as Chinese if `language` is `zh`, else as English.
+     * @param {string | null} [language]
+     * @param {string | null} [title]
+     * @param {string | null} [note]
+     * @returns {Counterexample | null}
+     */
+    counterexample(language, title, note) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ptr0, len0, ptr1, len1, ptr2, len2;
+        try {
+            ptr0 = isLikeNone(language) ? 0 : passStringToWasm0(language, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            len0 = WASM_VECTOR_LEN;
+            ptr1 = isLikeNone(title) ? 0 : passStringToWasm0(title, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            len1 = WASM_VECTOR_LEN;
+            ptr2 = isLikeNone(note) ? 0 : passStringToWasm0(note, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            len2 = WASM_VECTOR_LEN;
+        } catch (e) {
+            if (ptr2) { wasm.__wbindgen_free(ptr2, len2 * 1, 1); }
+            if (ptr1) { wasm.__wbindgen_free(ptr1, len1 * 1, 1); }
+            if (ptr0) { wasm.__wbindgen_free(ptr0, len0 * 1, 1); }
+            throw e;
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.explorer_counterexample(this.__wbg_ptr, ptr0, len0, ptr1, len1, ptr2, len2);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * A share link to a run that ends in a dead-end state, if the search has found one.
      * @returns {string | undefined}
      */
     deadEndLink() {
@@ -117,7 +151,7 @@ export class Explorer {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * A search from where the steps of a scenario end, for what the request's lines say.
+     * Starts a search from the state after a scenario's last step. `request` has one option per line.
      * @param {string} text
      * @param {string} request
      * @returns {Explorer}
@@ -143,7 +177,8 @@ export class Explorer {
         return Explorer.__wrap(ret[0]);
     }
     /**
-     * What the finished search means for a task's goal, or for a property that must always hold.
+     * Grades a task's requirement by this finished search. `is_goal` is true for a state that must be
+     * reachable, and false for a property that must always hold.
      * @param {boolean} is_goal
      * @returns {"met" | "failed" | "undecided"}
      */
@@ -173,7 +208,7 @@ export class Explorer {
         return ret !== 0;
     }
     /**
-     * Each property with its verdict, the assumptions, and how much of the source ran.
+     * The verdict on each property, the search's assumptions, and its coverage of the source code.
      * @returns {SearchReport | null}
      */
     report() {
@@ -183,40 +218,6 @@ export class Explorer {
         let ret;
         __wbg_call_guard();
         ret = wasm.explorer_report(this.__wbg_ptr);
-        if (ret[2]) {
-            throw takeFromExternrefTable0(ret[1]);
-        }
-        return takeFromExternrefTable0(ret[0]);
-    }
-    /**
-     * The run to what was found, under a title and with a note at its end if both are given, in English or
-     * in the language of these letters; null where nothing was found.
-     * @param {string | null} [language]
-     * @param {string | null} [title]
-     * @param {string | null} [note]
-     * @returns {Story | null}
-     */
-    story(language, title, note) {
-        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
-            throw new Error('Invalid stale object from previous Wasm instance');
-        }
-        let ptr0, len0, ptr1, len1, ptr2, len2;
-        try {
-            ptr0 = isLikeNone(language) ? 0 : passStringToWasm0(language, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
-            len0 = WASM_VECTOR_LEN;
-            ptr1 = isLikeNone(title) ? 0 : passStringToWasm0(title, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
-            len1 = WASM_VECTOR_LEN;
-            ptr2 = isLikeNone(note) ? 0 : passStringToWasm0(note, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
-            len2 = WASM_VECTOR_LEN;
-        } catch (e) {
-            if (ptr2) { wasm.__wbindgen_free(ptr2, len2 * 1, 1); }
-            if (ptr1) { wasm.__wbindgen_free(ptr1, len1 * 1, 1); }
-            if (ptr0) { wasm.__wbindgen_free(ptr0, len0 * 1, 1); }
-            throw e;
-        }
-        let ret;
-        __wbg_call_guard();
-        ret = wasm.explorer_story(this.__wbg_ptr, ptr0, len0, ptr1, len1, ptr2, len2);
         if (ret[2]) {
             throw takeFromExternrefTable0(ret[1]);
         }
@@ -242,7 +243,7 @@ export class Explorer {
 if (Symbol.dispose) Explorer.prototype[Symbol.dispose] = Explorer.prototype.free;
 
 /**
- * A history that is judged in slices. See [`report::Judging`].
+ * An incremental check of a history, which keeps the page responsive. See [`report::Judging`].
  */
 export class Judging {
     static __wrap(ptr) {
@@ -266,7 +267,7 @@ export class Judging {
 
     }
     /**
-     * Goes on for about so many steps, or to the next verdict.
+     * Continues the check for about `steps` steps, or until the next verdict.
      * @param {number} steps
      * @returns {Standing}
      */
@@ -299,7 +300,7 @@ export class Judging {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The dependency cycle that violates that model or level, as HTML.
+     * The dependency cycle that violates the consistency model or isolation level `model`, as HTML.
      * @param {string} model
      * @returns {CycleView}
      */
@@ -318,7 +319,7 @@ export class Judging {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The facts of the history.
+     * Summary information about the parsed history.
      * @returns {Facts}
      */
     facts() {
@@ -334,8 +335,8 @@ export class Judging {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * Reads a history. Format and object are guessed where they are absent; `models` names models with
-     * blanks between them, and empty all. The limits are those of each model.
+     * Parses a history. `format` and `object` are detected if absent. `models` lists the consistency models
+     * to check, separated by spaces; empty means all. `steps` and `memory_bytes` limit each model's check.
      * @param {string} text
      * @param {string | null | undefined} format
      * @param {string | null | undefined} object
@@ -373,7 +374,7 @@ export class Judging {
         return Judging.__wrap(ret[0]);
     }
     /**
-     * Judges transactions by all levels of isolation at once; empty for other histories.
+     * Checks a transactional history against all isolation levels at once; empty for other histories.
      * @returns {LevelView[]}
      */
     levels() {
@@ -389,7 +390,7 @@ export class Judging {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The whole history at a glance, with the operations that violate that model or level.
+     * An overview of the whole history, which marks the operations that violate the model or level `model`.
      * @param {string} model
      * @returns {Overview}
      */
@@ -408,7 +409,7 @@ export class Judging {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The same picture as HTML: the clients' names and an SVG, with classes and without styles.
+     * The diagram of `picture` as HTML: the clients' names and an SVG, with CSS classes but no styles.
      * @param {string} model
      * @returns {string}
      */
@@ -433,7 +434,7 @@ export class Judging {
         }
     }
     /**
-     * The history drawn, with the verdict of that model.
+     * The data for a diagram of the history, with the verdict for the consistency model `model`.
      * @param {string} model
      * @returns {PictureView}
      */
@@ -452,7 +453,7 @@ export class Judging {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The first rows of a history and the choices for its mapping, for the playground's own page.
+     * The first rows of a tabular history, and the choices for mapping its columns. For our page only.
      * @param {string} text
      * @param {string} object
      * @param {boolean} is_readable
@@ -479,11 +480,27 @@ export class Judging {
         }
         return takeFromExternrefTable0(ret[0]);
     }
+    /**
+     * The strongest models or isolation levels that hold so far, and the weakest that are violated.
+     * @returns {Ranking}
+     */
+    ranking() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.judging_ranking(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
 }
 if (Symbol.dispose) Judging.prototype[Symbol.dispose] = Judging.prototype.free;
 
 /**
- * A session with a scenario. See [`Session`]; moments are numbers of actions.
+ * An open scenario and its run; see [`Session`]. A step's `index` is the number of actions applied so far.
  */
 export class Playground {
     static __wrap(ptr) {
@@ -507,7 +524,7 @@ export class Playground {
 
     }
     /**
-     * The scenario as the page shows it.
+     * The scenario's title, description and configuration, for display.
      * @returns {About}
      */
     about() {
@@ -538,9 +555,9 @@ export class Playground {
         }
     }
     /**
-     * The result of an action that would happen now; nothing changes. Takes its word as in
-     * [`Playground::act`], the message, node or client that it is about, its timer or command, its
-     * operation. What belongs to a part takes no JavaScript object.
+     * Previews the result of an action without applying it. `word` is the action's `type`, as in
+     * [`Playground::act`]; `about` is its message, node or client; `timer` is its timer or command. These
+     * are separate parameters because a lazily loaded function cannot take a JavaScript object.
      * @param {string} word
      * @param {number} about
      * @param {number} timer
@@ -573,7 +590,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * An `AnomalyRow`, or null after the last.
+     * One isolation level's row in the table of anomalies, as an `AnomalyRow`; null after the last row.
      * @param {number} row
      * @returns {any}
      */
@@ -590,8 +607,8 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * Chooses between phrases and English strings for the texts in all later answers. Returns the
-     * former choice.
+     * Sets whether later calls return messages as translatable phrases (a template with arguments) or as
+     * plain English strings. Returns the previous setting.
      * @param {boolean} as_phrases
      * @returns {boolean}
      */
@@ -602,7 +619,7 @@ export class Playground {
         return ret !== 0;
     }
     /**
-     * True if nothing is recorded ahead.
+     * True if the current branch has no recorded action after the current step.
      * @returns {boolean}
      */
     atEnd() {
@@ -631,7 +648,7 @@ export class Playground {
         return Playground.__wrap(ret[0]);
     }
     /**
-     * As `rewritten`, without the replay: call `rewrite` on the result until it is over.
+     * Like `rewritten`, but does not replay the run yet. Call `rewrite` on the result until it returns 1000.
      * @param {string} source
      * @returns {Playground}
      */
@@ -650,7 +667,7 @@ export class Playground {
         return Playground.__wrap(ret[0]);
     }
     /**
-     * As `fromText`, without the replay: call `replay` until it is over, or `stop`.
+     * Like `fromText`, but does not replay the run yet. Call `replay` until it returns 1000, or call `stop`.
      * @param {string} text
      * @returns {Playground}
      */
@@ -666,7 +683,7 @@ export class Playground {
         return Playground.__wrap(ret[0]);
     }
     /**
-     * The bounds that were reached, in words.
+     * A description of each limit that the run has reached, such as the maximum number of actions.
      * @returns {string[]}
      */
     bounds() {
@@ -682,7 +699,8 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * Adds a run that shares `from` steps with the present branch as a new branch, and goes to the fork.
+     * Adds the scenario `text`, whose first `from` steps equal those of the current branch, as a new branch,
+     * and moves to the step where the two fork.
      * @param {string} text
      * @param {number} from
      */
@@ -701,7 +719,7 @@ export class Playground {
         }
     }
     /**
-     * All branches.
+     * All branches of the run. A branch starts when the user rewinds and takes a different action.
      * @returns {BranchView[]}
      */
     branches() {
@@ -750,7 +768,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The scenario's text with one line of its header changed.
+     * The scenario's text with one header line, such as `nodes 5`, added or replaced.
      * @param {string} line
      * @returns {string}
      */
@@ -781,7 +799,7 @@ export class Playground {
         }
     }
     /**
-     * The search of that check; `cell` is as for `searchForm`.
+     * The search that the code editor's check runs. `cell` is as for `searchForm`.
      * @param {string | null} [cell]
      * @returns {SearchPlan}
      */
@@ -800,7 +818,8 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The text for the editor's check, without the rules in `off`, between which are spaces.
+     * The scenario text from which the code editor's check searches. `off` lists the rules to disable,
+     * separated by spaces.
      * @param {string} off
      * @returns {string}
      */
@@ -841,7 +860,8 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * Sets the outcome of a node's next choice that has none yet; if `is_initial`, in its first `on_start`.
+     * Fixes the outcome of a node's next undecided nondeterministic choice. With `is_initial`, the choice is
+     * one in the node's first `on_start` handler, which runs again.
      * @param {number} node
      * @param {number} outcome
      * @param {boolean} is_initial
@@ -858,7 +878,7 @@ export class Playground {
         }
     }
     /**
-     * The clients.
+     * The state of each client at the current step, for display.
      * @returns {ClientFrame[]}
      */
     clients() {
@@ -874,10 +894,14 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The code that the present step ran, opened `at` its `handler` or its `invariant`. Before that, the
-     * field `line` goes to where that line next runs after `trace` and `position`, at most `until` a
-     * step, and `field` to where that field of `node` last changed: with `earlier`, before the present
-     * step. With `playing`, liveness is not checked.
+     * The source code that the current step executed. `fields` holds `name=value` options, separated by NUL:
+     *
+     * - `at` opens the view at the step's `handler` or at its `invariant`.
+     * - `line` first moves to the next execution of that line after `trace` and `position`, looking no
+     *   further than the step `until`.
+     * - `field` first moves to the last change of that field of `node`; with `earlier`, to the last change
+     *   before the current step.
+     * - `playing` skips the liveness check.
      * @param {string} fields
      * @returns {CodeView}
      */
@@ -896,7 +920,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The present moment.
+     * The current position in the run: its branch and step.
      * @returns {CursorView}
      */
     cursor() {
@@ -928,7 +952,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * Deletes a step, counted from one.
+     * Deletes a step of the current branch. Steps are numbered from 1.
      * @param {number} step
      */
     deleteStep(step) {
@@ -943,7 +967,7 @@ export class Playground {
         }
     }
     /**
-     * The action that leads from a moment to the next, in one line.
+     * A one-line description of the action that leads from step `index` of a branch to the next step.
      * @param {number} branch
      * @param {number} index
      * @returns {string}
@@ -961,7 +985,8 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * A scenario's text with the fields `title`, `title.zh`, `about` and `about.zh` in its header.
+     * A scenario's text with its title and description set from the form fields `title`, `title.zh`, `about`
+     * and `about.zh`.
      * @param {string} text
      * @param {string} fields
      * @returns {string}
@@ -999,7 +1024,23 @@ export class Playground {
         }
     }
     /**
-     * The possible actions, and what handlers have chosen, printed and recorded.
+     * The protocol's descriptor, which lists its rules, invariants and settings.
+     * @returns {Descriptor}
+     */
+    descriptor() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_descriptor(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * The model's enabled actions, and what its handlers have chosen, printed and recorded.
      * @returns {DesignView}
      */
     design() {
@@ -1015,7 +1056,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The diagram's records of the actions `from..to`, nine numbers each.
+     * The actions `from..to` of a branch, as a flat array with nine numbers each; see [`Session::diagram`].
      * @param {number} branch
      * @param {number} from
      * @param {number} to
@@ -1031,7 +1072,7 @@ export class Playground {
         return ret;
     }
     /**
-     * The place where the replay of a link differed from the recorded run.
+     * Describes where the replay differed from the recorded run; undefined if it did not.
      * @returns {string | undefined}
      */
     divergence() {
@@ -1047,7 +1088,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * Why it would be wrong to say of this run without a violation that its invariants hold, if it would.
+     * Why the absence of a violation does not show that the invariants hold; undefined if it does.
      * @returns {string | undefined}
      */
     doubt() {
@@ -1084,7 +1125,7 @@ export class Playground {
         }
     }
     /**
-     * Goes on with a branch that ends at the present step.
+     * Switches to a new branch that ends at the current step.
      */
     endHere() {
         if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
@@ -1098,7 +1139,7 @@ export class Playground {
         }
     }
     /**
-     * The scenario's expectations. With a bound on `work`, some may stay open until a later call.
+     * The results of the scenario's `expect` lines. `work` limits the effort; a later call checks the rest.
      * @param {number | null} [work]
      * @returns {ExpectationView[]}
      */
@@ -1115,7 +1156,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The first function of the source's figure that fails at the steps `from..to`.
+     * The first error that the Python model's drawing functions raise at the steps `from..to`, or null.
      * @param {number} from
      * @param {number} to
      * @returns {TextProblem | null}
@@ -1133,7 +1174,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * All of them, one for each line.
+     * Like `figureFailure`, but returns the first error on each line of the source code.
      * @param {number} from
      * @param {number} to
      * @returns {TextProblem[]}
@@ -1151,7 +1192,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The run as 16 hexadecimal digits.
+     * The hash of the current simulation state, as 16 hexadecimal digits.
      * @returns {string}
      */
     fingerprint() {
@@ -1173,7 +1214,7 @@ export class Playground {
         }
     }
     /**
-     * The arithmetic that safety rests on.
+     * The formulas on which the protocol's safety rests, with this cluster's numbers filled in.
      * @returns {Formula[]}
      */
     formulas() {
@@ -1189,7 +1230,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * One action forward; false where nothing is left.
+     * Applies the next action. Returns false if there is none, or if it cannot be applied.
      * @returns {boolean}
      */
     forward() {
@@ -1202,7 +1243,7 @@ export class Playground {
         return ret !== 0;
     }
     /**
-     * Opens a link.
+     * Opens the run that a share link encodes.
      * @param {string} link
      * @returns {Playground}
      */
@@ -1218,7 +1259,7 @@ export class Playground {
         return Playground.__wrap(ret[0]);
     }
     /**
-     * Opens the readable form; undefined where no protocol is named.
+     * Opens a URL query such as `?protocol=raft&nodes=5`; undefined if the query names no protocol.
      * @param {string} query
      * @returns {Playground | undefined}
      */
@@ -1250,7 +1291,7 @@ export class Playground {
         return Playground.__wrap(ret[0]);
     }
     /**
-     * True if the scenario has moves, challenges or setbacks.
+     * True if the scenario is interactive: it defines moves, challenges, setbacks or jobs.
      * @returns {boolean}
      */
     hasPlay() {
@@ -1263,7 +1304,7 @@ export class Playground {
         return ret !== 0;
     }
     /**
-     * The history up to the present moment, as lines of JSON.
+     * The history of client operations up to the current step, with one JSON value per line.
      * @returns {string}
      */
     history() {
@@ -1291,7 +1332,7 @@ export class Playground {
         }
     }
     /**
-     * A node now and before the last action; with `in_words`, a source's values are worded for a reader.
+     * A node's state now and before the last action. With `in_words`, Python values are formatted as prose.
      * @param {number} node
      * @param {boolean | null} [in_words]
      * @returns {Inspection | null}
@@ -1325,7 +1366,8 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * True if the solution of this challenge works from the opening, but not from step `index`.
+     * True if it is too late for the challenge `id`: its solution works from the step at which the scenario
+     * opens, but not from step `index`.
      * @param {string} id
      * @param {number} index
      * @returns {boolean}
@@ -1346,7 +1388,7 @@ export class Playground {
         return ret[0] !== 0;
     }
     /**
-     * One slice of the actions of `json`, after the first `from`.
+     * The next chunk of actions for the export that `json` returns, skipping the first `from` actions.
      * @param {number} from
      * @returns {object[]}
      */
@@ -1363,8 +1405,8 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The present branch in the format `consensus-playground/run`, with its link if it has one. Its
-     * `actions` are empty: they come from `jsonActions`.
+     * Exports the current branch in the JSON format `consensus-playground/run`, including `link` if given.
+     * The `actions` array is left empty: fetch it in chunks with `jsonActions`.
      * @param {string | null} [link]
      * @returns {object}
      */
@@ -1383,7 +1425,8 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * Makes an insertion of the action that was just applied at this moment.
+     * Turns the action that was just applied into an insertion: the steps that followed step `index` of the
+     * former `branch` are replayed after it.
      * @param {number} branch
      * @param {number} index
      */
@@ -1399,7 +1442,7 @@ export class Playground {
         }
     }
     /**
-     * The known counterexamples of the protocol, each with its filled form.
+     * The protocol's known counterexamples, each with the values of the search form that find it.
      * @returns {KnownCounterexample[]}
      */
     knownCounterexamples() {
@@ -1415,25 +1458,28 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * A message in flight; with `in_words`, a source's values are worded for a reader.
+     * The label of the message `id`, which is in flight now or, if `at` is given, at that step of this
+     * branch. With `in_words`, Python values are formatted for readers.
      * @param {number} id
      * @param {boolean | null} [in_words]
+     * @param {number | null} [at]
      * @returns {LabelView | null}
      */
-    label(id, in_words) {
+    label(id, in_words, at) {
         if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
             throw new Error('Invalid stale object from previous Wasm instance');
         }
         let ret;
         __wbg_call_guard();
-        ret = wasm.playground_label(this.__wbg_ptr, id, isLikeNone(in_words) ? 0xFFFFFF : in_words ? 1 : 0);
+        ret = wasm.playground_label(this.__wbg_ptr, id, isLikeNone(in_words) ? 0xFFFFFF : in_words ? 1 : 0, isLikeNone(at) ? Number.MAX_SAFE_INTEGER : (at) >>> 0);
         if (ret[2]) {
             throw takeFromExternrefTable0(ret[1]);
         }
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * At most `most` steps around the present one, without the `known` ones from `first` on.
+     * The diagram's events for at most `most` steps around the current one. The caller already has `known`
+     * steps starting at step `first`, so these are left out.
      * @param {number} most
      * @param {number} first
      * @param {number} known
@@ -1452,7 +1498,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The loop of a liveness counterexample.
+     * The repeating cycle of a liveness counterexample; null if the run has none.
      * @returns {Lasso | null}
      */
     lasso() {
@@ -1468,7 +1514,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The latest significant step with `from < index <= to`, or null. For our page only.
+     * The index of the last non-routine step with `from < index <= to`, or null. For our page only.
      * @param {number} from
      * @param {number} to
      * @returns {any}
@@ -1502,7 +1548,8 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * One level's row in the table of anomalies; null after the last. It is no part of the package's API.
+     * The row of the isolation level at index `level` in the table of anomalies; null after the last level.
+     * Not part of the npm package's API.
      * @param {number} level
      * @returns {any}
      */
@@ -1519,7 +1566,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The messages that a liar can make now, one a line; undefined for an honest node.
+     * The messages that a Byzantine node can forge now, one per line; undefined for an honest node.
      * @param {number} node
      * @returns {string | undefined}
      */
@@ -1541,7 +1588,7 @@ export class Playground {
         return v1;
     }
     /**
-     * The bound on work or memory at which the run cannot go on from the present moment, in words.
+     * Describes the work or memory limit that keeps the run from continuing; undefined if none does.
      * @returns {string | undefined}
      */
     limit() {
@@ -1557,7 +1604,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * A link to the present branch, or only up to this moment.
+     * A share link to the current branch: all of it if `whole`, otherwise up to the current step.
      * @param {boolean} whole
      * @returns {string}
      */
@@ -1602,7 +1649,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * Makes the move of this name at the present moment.
+     * Applies the scenario's predefined move `id` at the current step.
      * @param {string} id
      */
     makeMove(id) {
@@ -1635,8 +1682,8 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The present branch as a Mermaid sequence diagram. `notes` replaces those of `mermaidNotes`, with NUL
-     * between them.
+     * The current branch as a Mermaid sequence diagram. `notes` has a translation of each result of
+     * `mermaidNotes`, separated by NUL.
      * @param {string | null} [notes]
      * @returns {string}
      */
@@ -1661,7 +1708,7 @@ export class Playground {
         }
     }
     /**
-     * The messages in flight, nine numbers each.
+     * The messages in flight, as a flat array with nine numbers each; see [`Session::messages`].
      * @returns {Int32Array}
      */
     messages() {
@@ -1674,7 +1721,7 @@ export class Playground {
         return ret;
     }
     /**
-     * Measurements over the whole cluster now.
+     * Measurements of the whole cluster at the current step.
      * @returns {Meter[]}
      */
     meters() {
@@ -1706,7 +1753,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The rules that would have applied so far, had they been on.
+     * The disabled protocol rules that would have taken effect so far, had they been enabled.
      * @returns {MissedView[]}
      */
     missed() {
@@ -1722,7 +1769,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * Moves a step so that it follows another.
+     * Moves the step with the number `step` so that it follows the step with the number `after`.
      * @param {number} step
      * @param {number} after
      */
@@ -1738,7 +1785,7 @@ export class Playground {
         }
     }
     /**
-     * The scenario that the page's form for a new run describes.
+     * The text of the scenario that the fields of the page's form for a new run describe.
      * @param {string} fields
      * @returns {string}
      */
@@ -1769,7 +1816,7 @@ export class Playground {
         }
     }
     /**
-     * The keys, values and site names that no earlier call has returned.
+     * The user's keys, values and site names, for the translator. Each is returned by only one call.
      * @returns {any}
      */
     newUserWords() {
@@ -1785,7 +1832,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The action that comes next, in a few words.
+     * A short description of the next action.
      * @returns {any}
      */
     nextClause() {
@@ -1830,7 +1877,7 @@ export class Playground {
         return ret[0] === 0 ? undefined : ret[1];
     }
     /**
-     * The next action; null where nothing happens by itself.
+     * The next action that is recorded or due; null if there is none.
      * @returns {NextView | null}
      */
     next() {
@@ -1846,7 +1893,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The nodes.
+     * The state of each node at the current step, for display.
      * @returns {NodeFrame[]}
      */
     nodes() {
@@ -1862,7 +1909,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * How many rules are off that an invariant needs, or that were switched off during the run.
+     * The number of disabled rules that an invariant needs, or that were disabled during the run.
      * @returns {number}
      */
     notableRulesOff() {
@@ -1875,7 +1922,8 @@ export class Playground {
         return ret >>> 0;
     }
     /**
-     * The `Callout`s (see `picture.d.ts`) of a slide's note. For our page only.
+     * The `Callout`s (see `picture.d.ts`) of the note at `note_index`, anchored in the current figure. For
+     * our page only.
      * @param {number} note_index
      * @returns {any}
      */
@@ -1892,7 +1940,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The narration at this moment, or null.
+     * The scenario's explanatory note for the current step, or null.
      * @returns {NoteView | null}
      */
     note() {
@@ -1908,7 +1956,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * All narration of the present branch.
+     * All explanatory notes of the current branch.
      * @returns {NoteView[]}
      */
     notes() {
@@ -1924,8 +1972,9 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The next choice that an action would meet. Takes the action's fields, with the `outcomes` that
-     * have been picked and their `chooser`. Nothing changes.
+     * The next nondeterministic choice that an action would have to make; null if there is none, or if the
+     * action is impossible. `fields` describes the action, the `outcomes` picked so far, and the node that
+     * picks them (`chooser`). The run does not change.
      * @param {string} fields
      * @returns {OpenChoice | null}
      */
@@ -1961,7 +2010,8 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * Advances the search for all orders by one slice. Returns its `Offer` once it has ended.
+     * Advances the search over all interleavings of the SQL statements. Returns null while the search is
+     * running, and its result, an `Offer`, once it has ended.
      * @returns {any}
      */
     orders() {
@@ -1977,7 +2027,8 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * `[index, ms]` of the steps that lead to the outcome of the move since step `from`. For our page only.
+     * The index and time, as `[index, ms]`, of at most `steps_max` future steps that show the outcome of the
+     * user's move since step `from`. Empty if no outcome is near. For our page only.
      * @param {number} from
      * @param {number} steps_max
      * @returns {any}
@@ -1995,7 +2046,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The typed figure that the page draws, as in `picture.d.ts`.
+     * The protocol's figure at the current step, as data for the page to draw. See `picture.d.ts`.
      * @returns {any}
      */
     picture() {
@@ -2011,7 +2062,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * As `runUntil`, but it stops early when it has done the work of a frame.
+     * Like `runUntil`, but stops early once it has used the work budget of one animation frame.
      * @param {number} ms
      * @returns {number}
      */
@@ -2025,7 +2076,7 @@ export class Playground {
         return ret;
     }
     /**
-     * The `PlayView` of `play.d.ts`.
+     * The scenario's moves and challenges at the current step, as a `PlayView` of `play.d.ts`.
      * @returns {any}
      */
     play() {
@@ -2041,7 +2092,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The rules with which the same run keeps an invariant that it has broken.
+     * The disabled rules that, if enabled, would have kept this run from violating `invariant`.
      * @param {string} invariant
      * @returns {PreventionView[]}
      */
@@ -2060,7 +2111,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The text that defines the protocol; undefined where the protocol is built in.
+     * The protocol's source code; undefined if the protocol is compiled into the simulator.
      * @returns {string | undefined}
      */
     program() {
@@ -2078,7 +2129,7 @@ export class Playground {
         return v1;
     }
     /**
-     * The modules of a text's QR code, a square row by row; undefined where it is too long for one.
+     * A text's QR code, row by row, with 1 for each dark square; undefined if the text is too long.
      * @param {string} text
      * @returns {Uint8Array | undefined}
      */
@@ -2096,7 +2147,7 @@ export class Playground {
         return v2;
     }
     /**
-     * The readable form, where it loses nothing.
+     * The run as a URL query such as `?protocol=raft&nodes=5`; undefined if a query cannot express it.
      * @returns {string | undefined}
      */
     query() {
@@ -2114,7 +2165,7 @@ export class Playground {
         return v1;
     }
     /**
-     * The next question about the future of this run; null if nothing notable happens soon.
+     * A quiz question about what happens next in this run; null if nothing notable happens soon.
      * @returns {Quiz | null}
      */
     quiz() {
@@ -2130,7 +2181,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The first moment from `from` to the present one at which all goals hold, each on a line; null where
+     * The first step, from `from` to the current one, at which all `goals` (one per line) hold; null if
      * there is none.
      * @param {string} goals
      * @param {number} from
@@ -2152,7 +2203,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * Plays the run again with a rule on from a moment on, as a branch, and goes to its beginning.
+     * Replays the run as a new branch with `rule` enabled from step `from`, and moves to the branch's start.
      * @param {string} rule
      * @param {number} from
      */
@@ -2171,7 +2222,7 @@ export class Playground {
         }
     }
     /**
-     * Replays for a few milliseconds. Returns the progress per mille: 1000 when it is over.
+     * Continues the replay for a few milliseconds. Returns the progress in thousandths: 1000 means finished.
      * @returns {number}
      */
     replay() {
@@ -2187,7 +2238,7 @@ export class Playground {
         return ret[0] >>> 0;
     }
     /**
-     * Replaces all notes of a step.
+     * Replaces all notes of step `index` with the texts in the lists `en` and `zh` of `form`.
      * @param {number} branch
      * @param {number} index
      * @param {string} form
@@ -2208,7 +2259,7 @@ export class Playground {
         }
     }
     /**
-     * As `replay`, for the result of `before.beginRewriting`.
+     * Like `replay`, for a `Playground` that `before.beginRewriting` returned.
      * @param {Playground} before
      * @returns {number}
      */
@@ -2229,8 +2280,8 @@ export class Playground {
         return ret[0] >>> 0;
     }
     /**
-     * This run with another text for its protocol; `divergence` of what is returned says where it goes
-     * another way.
+     * Replays this run with other source code for its protocol. Call `divergence` on the result to learn
+     * where the new run differs.
      * @param {string} source
      * @returns {Playground}
      */
@@ -2249,7 +2300,7 @@ export class Playground {
         return Playground.__wrap(ret[0]);
     }
     /**
-     * The rules that hold now.
+     * The protocol's rules, and whether each is enabled at the current step.
      * @returns {RuleState[]}
      */
     rules() {
@@ -2279,7 +2330,8 @@ export class Playground {
         return ret;
     }
     /**
-     * The defaults of the page's search form. `cell` has the request of the open cell of a table.
+     * The default values of the page's search form. If the run comes from a cell of a table of designs,
+     * `cell` has that cell's search options.
      * @param {string | null} [cell]
      * @returns {SearchForm}
      */
@@ -2298,7 +2350,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The options of a search: budgets by kind of event, operations on offer, reductions.
+     * The search options for this scenario: budgets per kind of event, client operations, and reductions.
      * @returns {SearchOptions}
      */
     searchOptions() {
@@ -2314,7 +2366,8 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The searches that the fields of a `SearchForm` ask for, on so many workers.
+     * Turns the fields of a `SearchForm` into the searches to run on `workers` web workers. `is_known` is
+     * true if the form is that of a known counterexample, which needs only one search.
      * @param {string} fields
      * @param {boolean} is_known
      * @param {number} workers
@@ -2337,7 +2390,8 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The text for a search from the start of the run, with the rules off that are off now, and `rule` too.
+     * The scenario text for a search from the run's initial state. The rules that are disabled at the
+     * current step stay disabled, and `rule` is disabled too.
      * @param {string | null} [rule]
      * @returns {string}
      */
@@ -2362,7 +2416,7 @@ export class Playground {
         }
     }
     /**
-     * The text from which a search begins: the run up to this moment.
+     * The scenario text of the run up to the current step, for a search that continues from there.
      * @returns {string}
      */
     searchText() {
@@ -2384,7 +2438,7 @@ export class Playground {
         }
     }
     /**
-     * Goes to a moment.
+     * Moves to the state after the first `index` actions of `branch`.
      * @param {number} branch
      * @param {number} index
      */
@@ -2396,7 +2450,7 @@ export class Playground {
         wasm.playground_seek(this.__wbg_ptr, branch, index);
     }
     /**
-     * The `StepSentence` (see `sentence.d.ts`) of the step that led to `index`, or null. For our page only.
+     * The caption (a `StepSentence` of `sentence.d.ts`) of step `index`, or null. For our page only.
      * @param {number} index
      * @returns {any}
      */
@@ -2413,7 +2467,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The `SessionsView` of `sessions.d.ts`, or null.
+     * The figure of the SQL sessions, as a `SessionsView` of `sessions.d.ts`; null if the run has none.
      * @returns {any}
      */
     sessions() {
@@ -2429,7 +2483,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * While true, a manual run continues by itself at its end.
+     * While true, a manually scheduled run goes on past its last recorded step, oldest message first.
      * @param {boolean} is_continuing
      */
     setContinuing(is_continuing) {
@@ -2440,8 +2494,9 @@ export class Playground {
         wasm.playground_setContinuing(this.__wbg_ptr, is_continuing);
     }
     /**
-     * Names the actions by which a person changed the run: branch and index of the moment after each, oldest
-     * first. Texts and links then say where the run leaves its notes.
+     * Records the actions by which the user changed the run, oldest first. `moments` has two numbers for
+     * each: the branch and the step index after the action. Exported text and links then mark where the run
+     * departs from the one that its notes describe.
      * @param {Uint32Array | number[]} moments
      */
     setInterventions(moments) {
@@ -2454,7 +2509,7 @@ export class Playground {
         wasm.playground_setInterventions(this.__wbg_ptr, ptr0, len0);
     }
     /**
-     * Tells where the page's clock stands between two actions.
+     * Sets the time, in milliseconds, that playback has reached between the last action and the next.
      * @param {number} ms
      */
     setNow(ms) {
@@ -2465,7 +2520,7 @@ export class Playground {
         wasm.playground_setNow(this.__wbg_ptr, ms);
     }
     /**
-     * Lets things happen by themselves from now on (`by-time`), or not (`by-hand`).
+     * Sets the scheduling mode: messages and timers are automatic (`by-time`) or manual (`by-hand`).
      * @param {string} word
      */
     setPace(word) {
@@ -2478,7 +2533,7 @@ export class Playground {
         wasm.playground_setPace(this.__wbg_ptr, ptr0, len0);
     }
     /**
-     * Replaces the title, in English and in Chinese; either may be empty. Texts and links contain it.
+     * Sets the run's English and Chinese titles; either may be empty. Exported text and links include them.
      * @param {string} en
      * @param {string} zh
      */
@@ -2521,23 +2576,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The protocol's description.
-     * @returns {Sheet}
-     */
-    sheet() {
-        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
-            throw new Error('Invalid stale object from previous Wasm instance');
-        }
-        let ret;
-        __wbg_call_guard();
-        ret = wasm.playground_sheet(this.__wbg_ptr);
-        if (ret[2]) {
-            throw takeFromExternrefTable0(ret[1]);
-        }
-        return takeFromExternrefTable0(ret[0]);
-    }
-    /**
-     * The `SitesView` of `sites.d.ts`.
+     * The run's sites, as a `SitesView` of `sites.d.ts`.
      * @returns {any}
      */
     sites() {
@@ -2553,7 +2592,8 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The `SituationView` of `play.d.ts`. Each call does a slice of the experiments.
+     * Whether the cluster still does its job, as a `SituationView` of `play.d.ts`. This is found by
+     * experiments on copies of the state, and each call advances them a little.
      * @param {boolean} is_chinese
      * @returns {any}
      */
@@ -2586,7 +2626,8 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * For each node the moment at which it records its part of a snapshot, or 0; empty without snapshots.
+     * For each node, the step at which it records its state for a distributed snapshot, or 0 if it does not.
+     * Empty unless the model declares `show(cut = …)`.
      * @returns {Uint32Array}
      */
     snapshotCut() {
@@ -2601,7 +2642,7 @@ export class Playground {
         return v1;
     }
     /**
-     * The text of the scenario that solves the challenge of this name.
+     * The text of the scenario that solves the challenge `id`.
      * @param {string} id
      * @returns {string}
      */
@@ -2650,7 +2691,8 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The typed diagram, an `Update` of `space-time.d.ts`. It is for our page only, and so undeclared.
+     * The changes to the diagram since the caller's `revision`, as an `Update` of `space-time.d.ts`. `focus`
+     * is the node that the user points at, or negative for none. Not part of the npm package's API.
      * @param {number} most
      * @param {number} focus
      * @param {number} revision
@@ -2669,7 +2711,7 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The status of each node at a moment: 0 up, 1 paused, 2 crashed.
+     * The status of each node after `index` actions of a branch: 0 up, 1 paused, 2 crashed.
      * @param {number} branch
      * @param {number} index
      * @returns {Uint8Array}
@@ -2686,7 +2728,7 @@ export class Playground {
         return v1;
     }
     /**
-     * The `StepRow`s `from..=to`, or the first of them.
+     * The `StepRow`s of the steps `from..=to`; only the first few if the steps are costly to replay.
      * @param {number} from
      * @param {number} to
      * @returns {any}
@@ -2704,7 +2746,8 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * Ends a replay that is not over, or has thrown the code `bound`. The run keeps its actions so far.
+     * Abandons a replay that is unfinished, or that threw an error with the code `bound`. The run keeps the
+     * actions replayed so far.
      */
     stop() {
         if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
@@ -2714,7 +2757,7 @@ export class Playground {
         wasm.playground_stop(this.__wbg_ptr);
     }
     /**
-     * The present branch as text.
+     * The current branch of the run, as scenario text.
      * @returns {string}
      */
     text() {
@@ -2736,7 +2779,7 @@ export class Playground {
         }
     }
     /**
-     * The step that the title is about. For our page only.
+     * The index of the step that best illustrates the run's title. For our page only.
      * @returns {number}
      */
     titleStep() {
@@ -2749,7 +2792,7 @@ export class Playground {
         return ret;
     }
     /**
-     * Actions of the present branch, a line each.
+     * The time and a one-line description of each of the actions `from..to` of the current branch.
      * @param {number} from
      * @param {number} to
      * @returns {string[]}
@@ -2767,7 +2810,8 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The schedule of transactions that the source shows, with the history checker's verdict at each level.
+     * The schedule of transactions that the Python model displays, with the history checker's verdict at
+     * each isolation level; null if the model displays no schedule.
      * @returns {VersionsView | null}
      */
     versions() {
@@ -2783,8 +2827,8 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
-     * The scenario's text with one field changed: one of `Setup`, `nodes`, `clients`, `seed`, `network`,
-     * `rest`, `busyWorkload`, or `setting.` and the id of a protocol's setting.
+     * The scenario's text with one configuration field set to `value`. `field` is a field of `Setup`, or
+     * `nodes`, `clients`, `seed`, `network`, `rest`, `busyWorkload`, or `setting.ID` for a protocol setting.
      * @param {string} field
      * @param {string} value
      * @returns {string}
@@ -2825,7 +2869,8 @@ export class Playground {
         }
     }
     /**
-     * Writes one note from its remarks.
+     * Replaces or adds the note at `position` among the notes of step `index`, and moves it to step `to`.
+     * `form` has the lists `label`, `en` and `zh`, with one item for each remark of the note.
      * @param {number} branch
      * @param {number} index
      * @param {number} position
@@ -2867,8 +2912,8 @@ function __wbg_reset_state () {
 }
 
 /**
- * Adds the parsed file `scenarios/frozen/NAME.json`. An error of the kind `frozen` has the names that a call
- * lacks in its `code`, separated by spaces.
+ * Adds the parsed content of the archive file `scenarios/frozen/NAME.json`. A call that lacks such files
+ * throws an error of the kind `frozen`, whose `code` has their names, separated by spaces.
  * @param {string} name
  * @param {string[]} content
  */
@@ -2889,11 +2934,11 @@ export function addFrozen(name, content) {
 }
 
 /**
- * Lets scenarios and links name the module in this file. Returns the text of an empty scenario of it, whose
- * last word is the module's name with its hash.
+ * Registers the WebAssembly module in `file`, so that scenarios and links can name it as their protocol.
+ * Returns the text of an empty scenario for it, whose last word is the module's name with its hash.
  *
  * # Errors
- * Why the file is no such module.
+ * The file is not a valid protocol module.
  * @param {Uint8Array | number[]} file
  * @returns {string}
  */
@@ -2922,7 +2967,8 @@ export function addModule(file) {
 }
 
 /**
- * Adds an entry of `pkg/subjects/NAME.json`. An error of the kind `subject` has that name as its `code`.
+ * Adds an entry of `pkg/subjects/NAME.json`, the data file of a built-in Python model. A call that lacks the
+ * file throws an error of the kind `subject`, with NAME as its `code`.
  * @param {string} name
  * @param {string} text
  */
@@ -2943,10 +2989,10 @@ export function addSubjectFile(name, text) {
 }
 
 /**
- * Reads a teacher's task, or a student's answer to it, from a protocol's text.
+ * Parses a teacher's task, or a student's answer to it, from a protocol's source code.
  *
  * # Errors
- * The mistake in the text, with its line.
+ * The source code is invalid; the error has the line and column.
  * @param {string} source
  * @returns {Assignment}
  */
@@ -2963,10 +3009,11 @@ export function assignmentOf(source) {
 }
 
 /**
- * Three runs under one script, after an edit of it. An empty script is the one that the figure opens with.
+ * Applies `edit` to a script of client requests and a partition, and runs the result under strong, weak and
+ * eventual consistency. An empty `script` stands for the default script.
  *
  * # Errors
- * What is wrong with the script or the edit.
+ * The script or the edit is invalid.
  * @param {string} script
  * @param {string} edit
  * @returns {Bands}
@@ -2993,10 +3040,10 @@ export function bandsOf(script, edit) {
 }
 
 /**
- * Applies `count` actions of a scenario's run by time, for measuring; returns the fingerprint.
+ * For benchmarks: applies `count` actions of a scenario in time order, and returns the final state's hash.
  *
  * # Errors
- * The fault in the text.
+ * The scenario's text is invalid, or cannot be run.
  * @param {string} text
  * @param {number} count
  * @returns {string}
@@ -3027,10 +3074,11 @@ export function benchmarkActions(text, count) {
 }
 
 /**
- * Reads a history and judges it so many times, for measuring; returns whether it is linearizable.
+ * For benchmarks: parses a history and checks it `rounds` times. Returns whether it is linearizable, or
+ * undefined if that was not decided.
  *
  * # Errors
- * The fault in the text.
+ * The history cannot be parsed.
  * @param {string} text
  * @param {number} rounds
  * @returns {boolean | undefined}
@@ -3049,7 +3097,8 @@ export function benchmarkHistory(text, rounds) {
 }
 
 /**
- * A comparison after an edit, as in `compare.d.ts`. It is no part of the package's API.
+ * Applies `edit` to the comparison of two protocols that `address` names, and returns the figure's data (see
+ * `compare.d.ts`). `known` is the concatenated results of `trialsOf`. Not part of the npm package's API.
  * @param {string} address
  * @param {string} edit
  * @param {string | null} [known]
@@ -3094,8 +3143,8 @@ export function consistencyModels() {
 }
 
 /**
- * The exports of this instance for other modules: a protocol's own module is instantiated
- * with it. After a panic it is another.
+ * The exports of this WebAssembly instance, which each lazily loaded protocol module imports. A panic
+ * replaces the instance, and with it these exports.
  * @returns {WebAssembly.ModuleImports}
  */
 export function coreExports() {
@@ -3106,10 +3155,10 @@ export function coreExports() {
 }
 
 /**
- * Reads a chapter of the course.
+ * Parses the text of a course chapter.
  *
  * # Errors
- * The fault in the text, with its place.
+ * The text is invalid; the message says where.
  * @param {string} text
  * @returns {Chapter}
  */
@@ -3145,7 +3194,8 @@ export function exampleOf(source) {
 }
 
 /**
- * Answers the field `request`; www/features/failures/computation.js has the types of the answers.
+ * Handles the request that the field `request` names: `start`, `advance` or `scenario`. The result types are
+ * in www/features/failures/computation.js.
  * @param {string} fields
  * @param {string} text
  * @returns {any}
@@ -3205,10 +3255,11 @@ export function fileKind(name, head) {
 }
 
 /**
- * The request of the search behind a challenge's hint.
+ * The options, one per line, of the state-space search that computes a hint for a challenge. `start` is the
+ * challenge's scenario, and `solution` has the steps that solve it.
  *
  * # Errors
- * A start or a solution that cannot be carried out.
+ * The scenario or the solution cannot be parsed or run.
  * @param {string} start
  * @param {string} solution
  * @param {string} goals
@@ -3251,7 +3302,7 @@ export function hintRequest(start, solution, goals) {
 }
 
 /**
- * The files that make the history of a folder, among paths with NUL between them; null if there is none.
+ * Picks the files that hold the history among a folder's NUL-separated `paths`; null if there are none.
  * @param {string} paths
  * @returns {HistoryFiles | null}
  */
@@ -3268,11 +3319,11 @@ export function historyIn(paths) {
 }
 
 /**
- * Judges a history that others recorded, as `consensus-playground history` does. The words are those
- * of its options; format and object are guessed where they are absent.
+ * Checks a recorded history, as `consensus-playground history` does. The parameters take the values of that
+ * command's options. `format` and `object` are detected if absent; `guarantee` defaults to `linearizable`.
  *
  * # Errors
- * The fault in the text, with its line.
+ * The history cannot be parsed, or an option is invalid.
  * @param {string} text
  * @param {string | null} [format]
  * @param {string | null} [object]
@@ -3307,7 +3358,7 @@ export function judgeHistory(text, format, object, guarantee) {
 }
 
 /**
- * Tells that the code that judges histories is there from now on.
+ * Records that the page has loaded the WebAssembly code of the history checker.
  */
 export function judgeLoaded() {
     __wbg_call_guard();
@@ -3331,7 +3382,8 @@ export function lastPanic() {
 }
 
 /**
- * The link of one side of a comparison, at a time of the figure. It is no part of the package's API.
+ * A share link to the run of one side (0 or 1) of a comparison, which opens at the figure's time `at_ms`.
+ * Not part of the npm package's API.
  * @param {string} address
  * @param {number} side
  * @param {number} at_ms
@@ -3372,8 +3424,8 @@ export function panicOnPurpose() {
 }
 
 /**
- * Called in place of what belongs to a part that is not there: throws which one, before anything
- * else has happened.
+ * The stub behind each export of a lazily loaded part that has not been fetched yet. It throws an error
+ * whose `code` names the part, before any state has changed.
  * @param {number} part
  */
 export function partMissing(part) {
@@ -3382,7 +3434,7 @@ export function partMissing(part) {
 }
 
 /**
- * Tells that the code of a protocol is there from now on.
+ * Records that the page has loaded the WebAssembly code of the protocol `id`.
  * @param {string} id
  */
 export function protocolLoaded(id) {
@@ -3393,10 +3445,10 @@ export function protocolLoaded(id) {
 }
 
 /**
- * All that is wrong with a protocol's text, by line.
+ * All diagnostics for a protocol's source code, each with its line.
  *
  * # Errors
- * The code for it has to be fetched first.
+ * Lazily loaded code that the parser needs has not been fetched yet.
  * @param {string} source
  * @returns {TextProblem[]}
  */
@@ -3413,11 +3465,11 @@ export function protocolProblems(source) {
 }
 
 /**
- * Reads a protocol's text while it is typed: its problem, and the names for completion. See
- * [`crate::page::session::protocol_text`].
+ * Parses a protocol's source code for the editor, and returns its error, if any, and the names for
+ * autocompletion. See [`crate::session::protocol_text`].
  *
  * # Errors
- * The code for it has to be fetched first.
+ * Lazily loaded code that the parser needs has not been fetched yet.
  * @param {string} source
  * @returns {ProtocolText}
  */
@@ -3434,10 +3486,10 @@ export function protocolText(source) {
 }
 
 /**
- * The reasons for the `count` steps that the scenario `found` adds to the scenario `start`.
+ * Explains each of the `count` steps that the scenario `found` adds to the scenario `start`.
  *
  * # Errors
- * The mistake in a text.
+ * The text of either scenario is invalid.
  * @param {string} start
  * @param {string} found
  * @param {number} count
@@ -3466,7 +3518,7 @@ export function reasonsOf(start, found, count) {
 }
 
 /**
- * The same for the content of a file.
+ * Resolves a file's content to a `RenderInput`. With `is_module`, `content` is the result of `addModule`.
  * @param {string} name
  * @param {string} content
  * @param {boolean} is_module
@@ -3495,7 +3547,8 @@ export function renderFile(name, content, is_module) {
 }
 
 /**
- * The `RenderInput` of `render.d.ts` for an argument that is no file.
+ * Resolves an argument of `render` that is not a file, such as a link or a protocol's name, to a
+ * `RenderInput` of `render.d.ts`. `scenarios` lists the built-in scenarios, one per line.
  * @param {string} name
  * @param {string} scenarios
  * @returns {any}
@@ -3522,7 +3575,7 @@ export function renderName(name, scenarios) {
 }
 
 /**
- * The query and the fragment of an address, without the additions of chat and mail programs.
+ * The query and fragment of a URL, without what chat and mail programs add, such as tracking parameters.
  * @param {string} address
  * @returns {string}
  */
@@ -3545,10 +3598,10 @@ export function repairedAddress(address) {
 }
 
 /**
- * The request of the search that decides the requirement at `index` of a task.
+ * The options, one per line, of the state-space search that checks a task's requirement at `index`.
  *
  * # Errors
- * The mistake in the text, with its line; or there is no such requirement.
+ * The source code is invalid, or the task has no such requirement.
  * @param {string} source
  * @param {number} index
  * @returns {string}
@@ -3579,7 +3632,7 @@ export function requirementRequest(source, index) {
 }
 
 /**
- * The notes on the round trips of a scenario's text that are rounded.
+ * A notice for each round-trip time in a scenario's text that the simulator has to round.
  * @param {string} text
  * @returns {string[]}
  */
@@ -3596,8 +3649,8 @@ export function roundingNotes(text) {
 }
 
 /**
- * The way to open a link, export, replay or document with one link: `link`, `text`, `query` or `page`,
- * followed by the value to open. Empty for any other document.
+ * How to open the run in a file, as `[method, value]`. The method is `link`, `text`, `query`, `page` or, for
+ * SQL, `draft`. The result is empty for a document that does not contain exactly one link.
  *
  * # Errors
  * The file is damaged, or holds no run.
@@ -3629,10 +3682,10 @@ export function routeOf(name, text) {
 }
 
 /**
- * A shipped protocol's text by its name.
+ * The source code of the built-in Python model called `name`.
  *
  * # Errors
- * There is none of that name, or the code with them has to be fetched first.
+ * There is no model of that name, or it has not been fetched yet.
  * @param {string} name
  * @returns {string}
  */
@@ -3664,7 +3717,7 @@ export function shippedText(name) {
  * The shortest link to the same run.
  *
  * # Errors
- * A damaged link, or the files to give to `addFrozen`.
+ * The link is damaged, or archive files are missing and must first be passed to `addFrozen`.
  * @param {string} link
  * @returns {string}
  */
@@ -3693,7 +3746,7 @@ export function shortenLink(link) {
 }
 
 /**
- * Tells that the code that reads `site` and `rtt` lines is there from now on.
+ * Records that the page has loaded the code that parses a scenario's `site` and `rtt` lines.
  */
 export function sitesLoaded() {
     __wbg_call_guard();
@@ -3709,10 +3762,10 @@ export function start() {
 }
 
 /**
- * Latency and staleness of a scenario's cluster over so many seeds.
+ * Measures the latency and the stale reads of a scenario's cluster with each seed from 1 to `seeds`.
  *
  * # Errors
- * The mistake in the text, or a protocol without a register.
+ * The scenario is invalid, its cluster cannot start, or its protocol has no read/write register.
  * @param {string} scenario
  * @param {number} seeds
  * @returns {Survey}
@@ -3731,7 +3784,7 @@ export function surveyOf(scenario, seeds) {
 }
 
 /**
- * Tells that the code that checks symmetric designs is there from now on.
+ * Records that the page has loaded the code that checks the symmetry of Python models.
  */
 export function symmetryLoaded() {
     __wbg_call_guard();
@@ -3739,7 +3792,8 @@ export function symmetryLoaded() {
 }
 
 /**
- * Answers the field `request`; www/features/design-table/source.js has the types of the answers.
+ * Handles the request that the field `request` names, such as `start`, `advance`, `scenario`, `cell` or
+ * `end`. The result types are in www/features/design-table/source.js.
  * @param {string} fields
  * @param {string} text
  * @returns {any}
@@ -3766,10 +3820,11 @@ export function tableAnswer(fields, text) {
 }
 
 /**
- * The verdict on a task, from the conclusion on each requirement. A missing one is inconclusive.
+ * Combines the conclusions on a task's requirements into one verdict. An undefined conclusion counts as
+ * inconclusive.
  *
  * # Errors
- * A part is no conclusion.
+ * `parts` is not an array of conclusions.
  * @param {(Conclusion | undefined)[]} parts
  * @returns {Conclusion}
  */
@@ -3784,7 +3839,24 @@ export function taskConclusion(parts) {
 }
 
 /**
- * Tells that the code that traces handlers is there from now on.
+ * Tells whether source code is a task, and where its gaps are.
+ * @param {string} source
+ * @returns {TaskMarks}
+ */
+export function taskMarks(source) {
+    const ptr0 = passStringToWasm0(source, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+    const len0 = WASM_VECTOR_LEN;
+    let ret;
+    __wbg_call_guard();
+    ret = wasm.taskMarks(ptr0, len0);
+    if (ret[2]) {
+        throw takeFromExternrefTable0(ret[1]);
+    }
+    return takeFromExternrefTable0(ret[0]);
+}
+
+/**
+ * Records that the page has loaded the code that traces the execution of a protocol's handlers.
  */
 export function tracerLoaded() {
     __wbg_call_guard();
@@ -3792,10 +3864,10 @@ export function tracerLoaded() {
 }
 
 /**
- * Runs a scenario's text and prints its transcript, as `consensus-playground run` does.
+ * Runs a scenario's text and returns its transcript, as `consensus-playground run` prints it.
  *
  * # Errors
- * The fault in the text.
+ * The scenario's text is invalid, or code that it needs has not been fetched yet.
  * @param {string} text
  * @returns {string}
  */
@@ -3824,7 +3896,8 @@ export function transcriptOf(text) {
 }
 
 /**
- * The trials of one further seed, for `comparisonOf`. It is no part of the package's API.
+ * Runs both protocols of a comparison with the additional seed at `index`, and returns the encoded results
+ * to pass to `comparisonOf`. Not part of the npm package's API.
  * @param {string} address
  * @param {number} index
  * @returns {string}
@@ -3855,8 +3928,9 @@ export function trialsOf(address, index) {
 }
 
 /**
- * Answers the field `request`. `violated`, `failure` and `start` take a scenario's text; `advance`,
- * `scenario`, `escape` and `picture` are about the analysis that was started last.
+ * Handles the request that the field `request` names. `violated`, `failure` and `start` take a scenario's
+ * `text`. `advance`, `explain`, `scenario`, `escape`, `picture` and `diagram` refer to the analysis that was
+ * started last.
  *
  * # Errors
  * The text is invalid or shows no violation, or there is no such request or run.
@@ -4073,10 +4147,6 @@ function __wbg_get_imports() {
             const ret = new Array();
             return ret;
         },
-        __wbg_new_7075786089b89c5e: function() {
-            const ret = new Map();
-            return ret;
-        },
         __wbg_new_bb74001155cb8ca8: function() {
             const ret = new Error();
             return ret;
@@ -4161,7 +4231,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_603351e1ef435ce53be0f1837: function() {
+        build_2c759ff050c4eec72cafe75eb: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

@@ -1,1 +1,0 @@
-import{pa as c,qa as d,ra as e}from"./shared.f260a7df.js";import"./shared.b8dbd504.js";import"./shared.99b0e839.js";import{e as a,g as b}from"./shared.59664941.js";import"./shared.beae334f.js";import"./shared.e11781e0.js";import"./shared.9604c34e.js";import"./shared.f76dc4f4.js";export{e as createPlayer,c as fetchCore,a as lastPanic,b as panicOnPurpose,d as repairFrameAddress};

@@ -1,0 +1,1 @@
+import{p as e}from"./main.js";function o(t,a){let r=new URLSearchParams(location.search).get("theme"),n=r?`?${new URLSearchParams({theme:r})}`:"";return e?`${e}q/${t}${a==="zh"?".zh":""}.html${n}`:""}export{o as a};

@@ -1,1 +1,0 @@
-function n({sheet:r,frame:l}){let s=l.rules.filter(({on:t,offAt:e})=>!t||e.length>0).map(({id:t})=>t);return r.rules.filter(({id:t})=>s.includes(t)).sort((t,e)=>e.protects.length-t.protects.length)}export{n as a};

@@ -1,1 +1,0 @@
-import{L as s,a as r,j as t,x as n}from"./main.js";var e=o=>n(()=>s(r,o));async function f(o){return/\brtt\s.*\.\d/.test(o)?e(()=>t(o)):[]}async function y(o,a){for(let i of await f(a))o.toast(o.translated(i))}export{e as a,y as b};

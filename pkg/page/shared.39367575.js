@@ -1,0 +1,1 @@
+function c(t,e){let r=-1/0,n=0,o=()=>{clearTimeout(n),n=0,r=performance.now(),t()};return()=>{let i=r+e()-performance.now();i<=0?o():n||=window.setTimeout(o,i)}}function s(t){let e=0;return()=>{e||=requestAnimationFrame(()=>{e=0,t()})}}export{c as a,s as b};

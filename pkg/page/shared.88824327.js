@@ -1,2 +1,0 @@
-import{b as c,s as n,x as a}from"./main.js";var d=16<<20;async function x(e){let t=new Uint8Array(await e.slice(0,d+1).arrayBuffer()),o=await f(t);return{text:o,reference:r(o),file:new Blob([t])}}async function f(e){let t=()=>c(e),o=await a(t),s=r(o);for(let l of[s,i(s)])n.set(l,{bytes:e,add:t});return`${o}
-`}var r=e=>/^protocol \S+ (\S+@\w+)/.exec(e)?.[1]??"",i=e=>e.split("@")[0],y=(e,t)=>e===t||i(e)===t,m=e=>({...e,moduleBytes:n.get(r(e.text))?.bytes});export{x as a,r as b,i as c,y as d,m as e};

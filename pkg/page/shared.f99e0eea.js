@@ -1,0 +1,1 @@
+import{J as t,K as n}from"./main.js";var o="course";function c(){try{let r=JSON.parse(t(o)??"[]");return new Set(Array.isArray(r)?r.filter(e=>typeof e=="string"):[])}catch{return new Set}}function a(r){let e=c();return e.has(r)||n(o,JSON.stringify([...e,r]))}export{c as a,a as b};

@@ -1,1 +1,0 @@
-async function n({module:r,name:t,text:e,option:s}){try{let a=await import(r);return await a.default({module_or_path:r.replace(/\.js(?=\?|$)/,"_bg.wasm")}),{text:a[t](e,s)}}catch(a){return typeof a=="string"?{refusal:a}:{failure:a instanceof Error?a.message:String(a)}}}globalThis.onmessage=async r=>postMessage(await n(r.data));
