@@ -70,7 +70,7 @@ mod tests {
                 }
                 let text = fs::read_to_string(&path).unwrap_or_default();
                 for part in text.split("$CARGO_MANIFEST_DIR/").skip(1) {
-                    let name = part.split(['/', '"']).next().unwrap();
+                    let name = part.split('"').next().unwrap();
                     assert!(
                         included.contains(&format!("\"/{name}\"")),
                         "{name}: {}",

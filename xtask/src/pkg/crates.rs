@@ -40,7 +40,8 @@ pub fn files(project: &Project) -> Result<Files> {
     Ok(files)
 }
 
-/// It leaves out pkg/npm/, the element for bundlers, which the binary does not need.
+/// It leaves out what neither the binary nor its page reads: the element for bundlers, types and examples.
+/// The library has the lessons already.
 fn manifest(name: &str, title: &str) -> String {
     format!(
         r#"# Written by `cargo xtask update`; do not edit.
@@ -50,7 +51,7 @@ description = "{title}."
 readme = "README.md"
 keywords = ["consensus", "assets"]
 categories = ["simulation"]
-exclude = ["/npm"]
+exclude = ["/npm", "/course", "*.d.ts", "/sources.txt", "/modules/election.wasm", "/modules/omnipaxos.wasm"]
 edition.workspace = true
 homepage.workspace = true
 license.workspace = true
@@ -83,7 +84,7 @@ mod tests {
         let project = Project::open().unwrap();
         let list = cmd!(project.shell, "cargo package --list --allow-dirty --offline");
         let list = list.arg("--package=consensus-playground-pkg").read().unwrap();
-        let modules = project.files(&["pkg/*.wasm"]).unwrap();
+        let modules = project.files(&[":(glob)pkg/*.wasm", "pkg/modules/raft-rs.wasm"]).unwrap();
         assert!(modules.len() > 30);
         for module in modules {
             assert!(list.lines().any(|line| Some(line) == module.strip_prefix("pkg/")), "{module}");

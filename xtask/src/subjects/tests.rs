@@ -53,8 +53,13 @@ fn a_folder_and_its_runs_reach_every_list() {
         r#"{"line":"行","repeats":"重复"}"#
     );
     let examples = text("src/generated/python_models.rs");
-    assert!(examples.contains(r#"Gallery, source: include_str!("../../subjects/echo/model.py")"#));
-    assert!(examples.contains(r#"Unlisted, source: include_str!("../../subjects/archive/old/"#));
+    assert!(
+        examples
+            .contains(r#"Gallery, source: include_str!("../../content/subjects/echo/model.py")"#)
+    );
+    assert!(
+        examples.contains(r#"Unlisted, source: include_str!("../../content/subjects/archive/old/"#)
+    );
     assert!(
         text("src/generated/python_versions.txt").ends_with(" 00000001\necho listed cbf43926\n")
     );

@@ -12,6 +12,7 @@ use flate2::write::GzEncoder;
 use include_dir::Dir;
 
 use crate::embedded;
+use consensus_playground::course::shipped;
 use consensus_playground::scenario::presets;
 
 /// The pages. They lie outside www/, where a plain file server has them at the same addresses.
@@ -93,6 +94,8 @@ impl Site {
     fn of(checkout: Option<PathBuf>, scripts: Scripts) -> Site {
         let mut site = Site { built_in: BTreeMap::new(), checkout, scripts };
         site.add("/scenarios/", presets::folder());
+        // The published crate of pkg/ has no room for a second copy.
+        site.add("/pkg/course/", shipped::folder());
         for (prefix, folder) in embedded::FOLDERS {
             site.add(prefix, folder);
         }
