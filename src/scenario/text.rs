@@ -1,11 +1,11 @@
 //! The text that people write: one thing a line, in the words of the page.
 //!
 //! ```
-//! use consensus_playground::internals::scenario::text;
+//! use consensus_playground::scenario::text;
 //!
 //! let scenario = text::parse("protocol raft\nnodes 3\nrun 400\nexpect leader n1")?;
 //! assert_eq!(text::print(&text::parse(&text::print(&scenario))?), text::print(&scenario));
-//! # Ok::<(), consensus_playground::internals::scenario::TextError>(())
+//! # Ok::<(), consensus_playground::scenario::TextError>(())
 //! ```
 //!
 //! The header comes first (`protocol`, `title`, `nodes`, `seed`, `network`, `set`, `without` …),
