@@ -117,7 +117,7 @@ fn a_crate_has_one_integration_binary() {
             _ => None,
         };
         assert!(
-            matches!(binary, None | Some("integration" | "smoke")),
+            matches!(binary, None | Some("integration")),
             "make {} a module of `integration`",
             source.path
         );

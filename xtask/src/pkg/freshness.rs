@@ -77,13 +77,14 @@ fn without_tests(mut source: Vec<u8>) -> Vec<u8> {
 pub fn list_of_sources(project: &Project, candidates: &Files) -> Result<Vec<u8>> {
     let mut names = BTreeSet::from_iter(project.files(RECIPE)?);
     let libraries = ["web.d", "traces.d"].map(|name| compile::linked(project).join(name));
+    let (root, target) = (project.root.canonicalize()?, project.target.canonicalize()?);
     for list in libraries.into_iter().chain(modules::dependency_lists(project)) {
         for path in prerequisites(&project.shell.read_file(list)?) {
             let path = std::fs::canonicalize(path)?;
-            let Ok(name) = path.strip_prefix(project.root.canonicalize()?) else { continue };
+            let Ok(name) = path.strip_prefix(&root) else { continue };
             let name = name.to_string_lossy().replace('\\', "/");
             // The files of pkg/ that the compiler reads are results themselves.
-            if !name.starts_with("pkg/") && !path.starts_with(project.target.canonicalize()?) {
+            if !name.starts_with("pkg/") && !path.starts_with(&target) {
                 ensure!(
                     candidates.contains_key(&name),
                     "{name} is compiled, but not in src/ or crates/"
@@ -168,6 +169,14 @@ mod tests {
         }
         let tested = format!("fn a() {{}}\n{INLINE_TESTS}\n}}\n");
         assert_eq!(without_tests(tested.into()), b"fn a() {}\n");
+    }
+
+    #[test]
+    fn every_pattern_of_the_recipe_names_a_file() {
+        let project = Project::open().unwrap();
+        for pattern in RECIPE.iter().filter(|pattern| !pattern.starts_with(':')) {
+            assert!(!project.files(&[pattern]).unwrap().is_empty(), "{pattern}");
+        }
     }
 
     #[test]
