@@ -1,10 +1,16 @@
 //! The scenarios that ship with the playground: each is preset, lesson and test in one file.
 
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
 use include_dir::{Dir, File, include_dir};
 
 static SCENARIOS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/scenarios");
-/// The id of each scenario that the gallery lists, a line each.
-const ORDER: &str = include_str!("../generated/listed_scenarios.txt");
+/// The position of each scenario that the gallery lists, by its id.
+static POSITIONS: LazyLock<BTreeMap<&str, usize>> = LazyLock::new(|| {
+    let lines = include_str!("../generated/listed_scenarios.txt").lines();
+    lines.filter(|line| !line.starts_with('#')).zip(0..).collect()
+});
 
 /// The folder with all of them.
 pub fn folder() -> &'static Dir<'static> {
@@ -23,7 +29,7 @@ pub struct Preset {
 impl Preset {
     /// False for a scenario that has a successor. Stored links name it, but no list offers it.
     pub fn is_listed(&self) -> bool {
-        ORDER.lines().any(|line| line == self.id)
+        POSITIONS.contains_key(self.id)
     }
 }
 
@@ -31,7 +37,7 @@ impl Preset {
 pub fn all() -> Vec<Preset> {
     let mut presets = Vec::from_iter(SCENARIOS.dirs().flat_map(Dir::files).filter_map(preset));
     presets.sort_by_cached_key(|Preset { id, .. }| {
-        let position = ORDER.lines().position(|line| line == *id);
+        let position = POSITIONS.get(id).copied();
         (id.split('/').next(), position.unwrap_or(usize::MAX), *id)
     });
     presets
@@ -49,4 +55,17 @@ fn id_of(file: &File<'static>) -> Option<&'static str> {
 
 fn preset(file: &'static File<'static>) -> Option<Preset> {
     Some(Preset { id: id_of(file)?, text: file.contents_utf8()? })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_listed_scenario_exists_and_has_its_place_in_the_order() {
+        let listed = all().into_iter().filter(Preset::is_listed);
+        let positions = Vec::from_iter(listed.map(|preset| POSITIONS[preset.id]));
+        assert_eq!(positions, Vec::from_iter(0..POSITIONS.len()));
+        assert!(positions.len() > 700, "{}", positions.len());
+    }
 }

@@ -190,7 +190,6 @@ impl World {
     }
 
     /// The same for the fields of a message's label.
-    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     pub fn put_fields_in_words(&self, id: MessageId, fields: &mut [Field]) {
         if let Some(Payload::Protocol(message)) = self.network.get(id).map(|it| &it.payload) {
             self.machine.put_fields_in_words(fields, message, self.config.nodes);

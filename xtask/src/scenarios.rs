@@ -5,7 +5,7 @@
 
 use std::path::Path;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Result, bail};
 use serde_json::{Map, Value, json};
 use xshell::Shell;
 
@@ -16,20 +16,26 @@ use crate::subjects::{Subjects, code_folder};
 pub fn list(project: &Project, subjects: &Subjects) -> Result<String> {
     let shell = &project.shell;
     let mut entries = Vec::new();
-    for (id, is_listed) in subjects.runs() {
-        let (folder, _) = id.split_once('/').context("an id has a folder")?;
+    for runs in subjects.runs().chunk_by(|one, next| folder_of(&one.0) == folder_of(&next.0)) {
+        let folder = folder_of(&runs[0].0);
         let source = project.root.join(code_folder(folder));
         // A module's title is its name.
         let title = if source.is_dir() { title_of(shell, &source)? } else { folder.to_owned() };
-        let mut entry = entry(shell, subjects, &id, &title)?;
-        // An unlisted scenario keeps its address, and so its page in the site.
-        if !is_listed {
-            entry["unlisted"] = true.into();
+        for (id, is_listed) in runs {
+            let mut entry = entry(shell, subjects, id, &title)?;
+            // An unlisted scenario keeps its address, and so its page in the site.
+            if !is_listed {
+                entry["unlisted"] = true.into();
+            }
+            entries.push(entry);
         }
-        entries.push(entry);
     }
     let lines: Vec<String> = entries.iter().map(Value::to_string).collect();
     Ok(format!("[\n{}\n]\n", lines.join(",\n")))
+}
+
+fn folder_of(id: &str) -> &str {
+    id.split_once('/').map_or(id, |(folder, _)| folder)
 }
 
 /// The name that people read, from the descriptor in a protocol's folder.

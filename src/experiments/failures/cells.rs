@@ -148,7 +148,8 @@ impl Runs<'_> {
         trial.cause.clone().map(|cause| phrase!("elsewhere, {0}", cause))
     }
 
-    /// The cell for "Still writes?" when the plain trials differ in which sites can write.
+    /// The cell for "Still writes?" when the runs that were healthy until the fault disagree on which sites
+    /// can write.
     fn disagreement(&self) -> Cell {
         let (plan, plain, survivors) = (self.plan, &self.plain, self.plan.survivors(self.fault));
         let worst = plain.iter().min_by_key(|it| it.writers().len()).unwrap_or(&plain[0]);

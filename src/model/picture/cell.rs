@@ -52,7 +52,6 @@ impl Cell {
     }
 
     /// The entry at an index.
-    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     pub fn entry(index: u64, text: Phrase, colour: u64, state: CellState) -> Self {
         Cell { at: index, to: index, ..Cell::new(text, colour, state) }
     }

@@ -77,7 +77,8 @@ export class LastSearch {
       search.pause();
       return this.#hide();
     }
-    // A found run is evidence by itself. Any other result would read as the answer to the changed form.
+    // After the form has changed, a pass would seem to answer the new question, so it is hidden. A counterexample
+    // stays, because it is a real run whatever the form says.
     if (!search.isOpen && !search.found && question !== this.question()) return this.#hide();
     const hadFocus = root.contains(document.activeElement);
     render(progressView(this.app, search, basis), root);
