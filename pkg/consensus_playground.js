@@ -4231,7 +4231,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_2c759ff050c4eec72cafe75eb: function() {
+        build_513b04beec80f3dbe8a50a266: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);
