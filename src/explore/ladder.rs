@@ -3,29 +3,32 @@
 
 use crate::model::budget::{Budget, MOST};
 
-/// With more combinations than this, all kinds of event rise together.
+/// The maximum number of budgets that are searched one by one. If the target covers more combinations of
+/// event counts, the counts of all kinds rise together instead.
 const LEVELS_MAX: u32 = 24;
 
-/// The rising budgets that lead to a target budget. A kind of event that the target lacks is an assumption of
-/// the user, and stays at zero.
+/// A sequence of increasing budgets that leads to a target budget. A kind of event that the target sets to
+/// zero stays at zero, because the user assumes that it never happens.
 #[derive(Clone, Copy, Debug)]
 pub struct Ladder {
     target: Budget,
 }
 
 impl Ladder {
-    /// The ladder for the budget that the user chose.
+    /// Creates the sequence of budgets for the target budget that the user chose.
     pub fn new(target: Budget) -> Self {
         Ladder { target }
     }
 
-    /// The first budget of a search that goes on until a deadline: one event of each kind.
+    /// The first budget of a search that keeps raising its budget until a deadline: one event of each kind
+    /// that the target allows.
     pub fn first(self) -> Budget {
         self.capped(1)
     }
 
-    /// The next budget of such a search, which passes the target: one more event of the kind that is least
-    /// ahead of the target. `None` if no kind can rise.
+    /// The budget after `budget` in a search that runs until a deadline, and so may exceed the target. It has
+    /// one more event of the kind whose count minus the target's count is smallest. `None` if no count can
+    /// rise.
     pub fn after(self, budget: Budget) -> Option<Budget> {
         let mut numbers: Vec<u8> = budget.numbers().collect();
         let open = numbers
@@ -48,8 +51,8 @@ impl Ladder {
                 .collect();
         }
         let mut levels: Vec<Budget> = Vec::new();
-        // Combinations are counted with the last kind as the lowest digit: of equal totals, the first kind
-        // rises last.
+        // Enumerate the budgets as mixed-radix numbers whose lowest digit is the last kind of event. So among
+        // budgets with equal totals, the first kind rises last.
         for mut rest in 0..count {
             let mut digits = numbers.clone();
             for digit in digits.iter_mut().rev() {

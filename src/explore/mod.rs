@@ -1,24 +1,26 @@
-//! The explorer: every run of a scenario within budgets, the shortest first.
+//! The explorer: a model checker that tries every run of a scenario within a budget of events, shortest runs
+//! first.
 //!
-//! **Problem.** With a rule switched off, which run breaks an invariant, and which is the shortest?
-//! With every rule on, what was looked at? Messages arrive in any order, so runs are far too many to be
-//! listed; but most lead to the same states, and states within a budget of events can be counted.
+//! **Problem.** With a protocol rule switched off, which run violates an invariant, and which such run is the
+//! shortest? With every rule on, what has been checked? Messages arrive in any order, so there are far too
+//! many runs to list. But most runs lead to the same states, and the states within a budget of events can be
+//! enumerated.
 //!
-//! **Method.** A [`Space`] has states and steps. [`Breadth`] searches any space level by level and keeps of
-//! each state 64 bits and its parent. [`Worlds`] is the space of a scenario: its steps are ordinary
-//! actions, carried out by [`crate::world::World::apply`] or by the handlers and checkers that it calls, so
-//! what is found is a list of actions that a timeline replays ([`counterexample_of`]). [`spec`] holds models
-//! whose states others have counted, to check the search itself.
+//! **Method.** A [`Space`] has states and steps. [`Breadth`] searches any space level by level, and stores
+//! only a 64-bit fingerprint and the parent of each state. [`Worlds`] is the state space of a scenario. Its
+//! steps are ordinary actions, carried out by [`crate::world::World::apply`] or by the handlers and checkers
+//! that it calls, so a counterexample is a list of actions that a timeline can replay
+//! ([`counterexample_of`]). [`spec`] holds models with published state counts, to test the search itself.
 //!
-//! **What makes it fast.** States that differ in messages alone share the rest, which remembers what each
-//! action made of it; a handler is called once for a node and a message, and what checkers and clients make
-//! of one is remembered, too (`states/effect.rs`). Messages that can never matter are taken out, loss is a
-//! message never delivered, time does not pass, states that differ in who is who are one where nodes are
-//! alike (`states/symmetry.rs`), and those that differ in which value is which where values are
-//! (`states/values.rs`): [`Reductions`], each with a switch.
+//! **What makes it fast.** States that differ only in their messages in flight share everything else, and
+//! that shared part caches the effect of each action. A handler runs once for each node state and message,
+//! and the results of checkers and clients are cached too (`states/effect.rs`). Messages that can never
+//! matter are removed, a lost message is simply never delivered, and time does not pass. States that differ
+//! only by a permutation of symmetric nodes (`states/symmetry.rs`) or of symmetric values
+//! (`states/values.rs`) count as one. Each of these [`Reductions`] can be switched off.
 //!
-//! **Left out.** Symmetry of nodes that compare their names (ballots, ties), and of clients beyond that a
-//! client is like those that have called nothing yet.
+//! **Left out.** There is no symmetry reduction for nodes that compare their ids (in ballots, or to break
+//! ties). Clients count as interchangeable only until they call their first operation.
 
 pub(crate) mod cycles;
 mod ladder;

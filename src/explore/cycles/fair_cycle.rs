@@ -20,11 +20,13 @@ pub(crate) enum Cycle {
     /// The cycle begins in this accepting vertex, and takes the steps with these keys.
     Found(u32, Vec<u64>),
     None,
-    /// There is no fair cycle, but a guard blocks an event for ever in some runs.
+    /// There is no fair cycle, but in some runs a guard blocks for ever an event that fairness demands, so
+    /// the property is not proved.
     Blocked,
 }
 
-/// A fair cycle through the first accepting vertex that is on one.
+/// Searches for a fair cycle through an accepting vertex. The cycle begins in the first accepting vertex that
+/// lies on any fair cycle.
 pub(crate) fn fair_cycle(graph: &Graph) -> Cycle {
     let conditions = graph.labels.iter().flat_map(|it| it.satisfies.iter().chain(&it.requires));
     let mut subgraph = Subgraph {
@@ -47,7 +49,8 @@ pub(crate) fn fair_cycle(graph: &Graph) -> Cycle {
 struct Subgraph<'a> {
     graph: &'a Graph,
     is_kept: Vec<bool>,
-    /// For each condition, the last component that satisfied it.
+    /// For each fairness condition, the serial number of the last strongly connected component in which an
+    /// edge satisfied it.
     satisfied_in: Vec<u64>,
     /// The serial number of the component that is being examined.
     component: u64,
@@ -55,7 +58,8 @@ struct Subgraph<'a> {
 }
 
 impl Subgraph<'_> {
-    /// One round over all components. True if one of them may have fallen apart.
+    /// Makes one pass over the strongly connected components, and removes edges that no fair cycle can take.
+    /// Returns true if that may have split a component, so that another pass is needed.
     fn remove_unfair_edges(&mut self) -> bool {
         let (graph, mut has_split) = (self.graph, false);
         let components = graph.components(&self.is_kept);
@@ -68,7 +72,8 @@ impl Subgraph<'_> {
                     self.satisfied_in[*condition as usize] = self.component;
                 }
             }
-            // A smaller cycle would starve the same weakly fair event.
+            // If a weakly fair event is enabled throughout the component but never taken in it, no cycle
+            // within the component is fair.
             let starves = graph.enabled(members[0], Fairness::Weak).any(|event| {
                 !self.satisfies(event) && members.iter().all(|it| self.is_enabled(*it, event))
             });
@@ -87,8 +92,8 @@ impl Subgraph<'_> {
         has_split
     }
 
-    /// Removes the edges of a vertex that no fair cycle of its component takes. Returns whether the
-    /// component is fair to the vertex, and whether an edge was removed.
+    /// Removes the outgoing edges of a vertex that no fair cycle within its component can take. Returns
+    /// whether the component meets all fairness obligations of the vertex, and whether an edge was removed.
     fn restrict(&mut self, vertex: u32) -> (bool, bool) {
         let (graph, mut has_removed) = (self.graph, false);
         let is_fair = graph.enabled(vertex, Fairness::Strong).all(|event| self.satisfies(event));
@@ -109,7 +114,8 @@ impl Subgraph<'_> {
         (is_fair && !has_removed, has_removed)
     }
 
-    /// True if a component has a blocked event, and fairness forces no way out.
+    /// True if a guard blocks a fair event in this strongly connected component, and no fair event leads out
+    /// of the component.
     fn is_trap(&self, members: &[u32], components: &Components) -> bool {
         let graph = self.graph;
         let edges = members.iter().flat_map(|vertex| graph.edges_from(*vertex));
@@ -127,7 +133,8 @@ impl Subgraph<'_> {
         self.graph.enabled(vertex, Fairness::Weak).any(|event| event == weak_event)
     }
 
-    /// The steps of a short fair cycle: to the nearest edge that meets an open obligation, and so on.
+    /// Builds a short fair cycle from the vertex `first`, and returns the keys of its steps. It repeatedly
+    /// goes to the nearest edge that meets an outstanding fairness obligation, and finally back to `first`.
     fn cycle_from(&self, first: u32) -> Vec<u64> {
         let graph = self.graph;
         let mut weak: Vec<Condition> = graph.enabled(first, Fairness::Weak).collect();

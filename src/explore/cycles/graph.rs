@@ -1,4 +1,5 @@
-//! The state graph after the end of faults, with the fairness conditions of its transitions.
+//! The graph of the states that runs reach after faults have stopped, with the fairness conditions of its
+//! transitions.
 
 use std::ops::Range;
 
@@ -10,23 +11,25 @@ pub(crate) const OUTSIDE: u32 = u32::MAX;
 /// The target of an edge whose event counts as enabled, but which a guard blocks: a timer that is not due.
 pub(crate) const BLOCKED: u32 = u32::MAX - 1;
 
-/// The number of something that fairness can demand of a cycle: an event, an outcome of a fair choice, or a
-/// new copy of a message.
+/// The id of something that fairness can demand of a cycle: that an event happens, that a fair choice takes a
+/// certain outcome, or that a new copy of a message is sent.
 pub(crate) type Condition = u32;
 
-/// The meaning of a transition for fairness. Many edges share one label.
+/// The fairness conditions that a transition satisfies and requires. Many edges share one label.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Label {
     /// The key of the step that replays the transition.
     pub step: u64,
-    /// The delivery, timer or action. It is enabled in the source state of the edge.
+    /// The id of the transition's event: a delivery, a timeout or an action. The event is enabled in the
+    /// source state of the edge.
     pub event: Condition,
     pub fairness: Fairness,
     /// The conditions that the transition satisfies, including its event.
     pub satisfies: Vec<Condition>,
     /// The conditions that a cycle must satisfy if it contains the transition.
     pub requires: Vec<Condition>,
-    /// Equal for the outcomes of one random draw, whose edges are adjacent.
+    /// Identifies the random draw of which the transition is one outcome, if any. The edges of one draw are
+    /// adjacent in `Graph::edges`.
     pub draw: Option<u64>,
 }
 
@@ -36,10 +39,11 @@ pub(crate) struct Edge {
     pub label: u32,
 }
 
-/// Vertices are numbered in the order in which they are added. An edge may lead to a future vertex.
+/// A state graph. Vertices are numbered in the order in which they are added, and an edge may lead to a
+/// vertex that has not been added yet.
 #[derive(Default)]
 pub(crate) struct Graph {
-    /// The end of each vertex's edges.
+    /// For each vertex, the index in `edges` just past its last outgoing edge.
     ends: Vec<usize>,
     /// True for each vertex in which the property is false.
     pub is_accepting: Vec<bool>,
@@ -68,7 +72,7 @@ impl Graph {
         &self.labels[self.edges[edge].label as usize]
     }
 
-    /// The events of one fairness that are enabled in a vertex.
+    /// The events that are enabled in a vertex and have the given kind of fairness, such as weak or strong.
     pub fn enabled(&self, vertex: u32, fairness: Fairness) -> impl Iterator<Item = Condition> {
         let labels = self.edges_from(vertex).map(|edge| self.label(edge));
         labels.filter(move |label| label.fairness == fairness).map(|label| label.event)

@@ -1,22 +1,26 @@
-//! Values that seem to grow without bound, so that no state repeats and a search cannot end. This is a guess
-//! from one long run. It only ever explains why there is no verdict.
+//! Detects values that seem to grow without bound, so that no state repeats and a search cannot end. This is
+//! a guess from one long probe run. It is only used to explain why there is no verdict.
 
 use crate::explore::states::{SearchState, Worlds};
 use stdx::fingerprint_table::FingerprintTable;
 use stdx::sorted_map::SortedMap;
 
-/// The steps of that run.
+/// The maximum length of the probe run in which growing values are looked for.
 pub(super) const RUN_STEPS: usize = 1024;
-/// The run ends sooner with so many messages in flight, doubled with the bound on copies.
+/// The probe run ends early once more messages than this are in flight. The limit doubles whenever the bound
+/// on equal messages in flight does.
 const MESSAGES_MAX: usize = 128;
-/// The most states that are expanded to find the run.
+/// The maximum number of states that are expanded to find the probe run.
 const STATES_MAX: usize = 4 * RUN_STEPS;
-/// Symbolic times make each step slow, so the run also ends after so many calls of their solver.
+/// The probe run also ends after this many calls of the solver for time constraints, because symbolic times
+/// make each step slow.
 const SOLVER_CALLS_MAX: usize = 4 * RUN_STEPS;
-/// A value must rise from each of so many parts of the run to the next.
+/// The number of segments into which the probe run is divided. A value counts as growing if its maximum rises
+/// from each segment to the next.
 const PARTS: usize = 16;
 
-/// The names of the values that grow in a run from a state, through states that `is_followed` accepts.
+/// The comma-separated names of the values that keep growing in a long run from `start`; `None` if there are
+/// none. The run only passes through states that `is_followed` accepts.
 pub(super) fn growing(
     worlds: &Worlds,
     start: &SearchState,
@@ -34,7 +38,8 @@ pub(super) fn growing(
     }
     let rising = peaks.iter().filter(|(_, peaks)| peaks.is_sorted_by(|a, b| a < b));
     let mut names: Vec<&str> = rising.map(|(name, _)| name.as_str()).collect();
-    // Messages mostly carry copies of what nodes count.
+    // Growing message fields mostly copy a node's counter, so omit them if a node's own variable (`my.…`)
+    // grows.
     if names.iter().any(|name| name.starts_with("my.")) {
         names.retain(|name| !name.starts_with(char::is_uppercase));
     }

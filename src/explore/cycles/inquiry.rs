@@ -1,4 +1,5 @@
-//! The questions that follow the first search, in the order in which they are asked.
+//! The safety and liveness questions that further searches answer after the main search, in the order in
+//! which they are asked.
 
 use language::Handler;
 use language::symbolic::Horizon;
@@ -7,34 +8,36 @@ use crate::explore::states::{Extent, TimeModel, Variant, Verdict, Worlds, is_sta
 use crate::model::budget::BudgetedEvent;
 use crate::model::cutoff::Cutoff;
 
-/// These events, and the retries of clients, cost nothing after the end of faults.
+/// The kinds of event that can take a run beyond its budget, because they cost nothing once faults have
+/// stopped. Client retries are free then too.
 const LEADING_BEYOND: [BudgetedEvent; 2] = [BudgetedEvent::Timer, BudgetedEvent::Wait];
 
 #[derive(Clone)]
 pub(super) enum Question {
-    /// Would the first search have found more in a larger space?
+    /// Does a larger state space contain a violation or goal state that the main search did not find?
     Safety,
     Liveness(Handler),
 }
 
-/// A question, and the space in which it is asked.
+/// A safety or liveness question, and the variant of the state space that is searched to answer it.
 #[derive(Clone)]
 pub(super) struct Inquiry {
     pub question: Question,
     pub variant: Variant,
-    /// The verdict with the other model of time, if that was tried and decided nothing.
+    /// The inconclusive verdict of an earlier attempt at this question with the other time model (absolute or
+    /// relative), if there was one.
     pub earlier: Option<Verdict>,
 }
 
 impl Inquiry {
-    /// Absolute time decides most questions within the budget sooner. Larger spaces rarely end without
-    /// relative time.
+    /// Creates an inquiry and chooses its time model. Within the budget, absolute time decides most questions
+    /// sooner; searches of larger spaces rarely terminate without relative time.
     pub fn new(worlds: &Worlds, question: Question, extent: Extent) -> Self {
         let time = if extent == Extent::Budget { TimeModel::Absolute } else { relative(worlds) };
         Inquiry { question, variant: Variant { extent, time, doublings: 0 }, earlier: None }
     }
 
-    /// The questions beyond the budget, after a complete search within it.
+    /// The inquiries about runs that exceed the budget. They follow a complete search within the budget.
     pub fn beyond_budget(worlds: &Worlds) -> Vec<Inquiry> {
         let (cutoffs, mut all) = (worlds.cutoffs(), Vec::new());
         if cutoffs.has_limit() {
@@ -54,7 +57,8 @@ impl Inquiry {
         all
     }
 
-    /// True if runs without faults can reach states that even a widened search lacks.
+    /// True if fault-free runs can reach states that are missed even by a search with the default bounds
+    /// lifted.
     pub fn leaves_states_out(worlds: &Worlds) -> bool {
         let is_cut = |kind: &BudgetedEvent| {
             worlds.cutoffs().has_refused(*kind) && worlds.defaults.widened().all(|it| it != *kind)
@@ -62,7 +66,8 @@ impl Inquiry {
         LEADING_BEYOND.iter().any(is_cut) || has_clients(worlds)
     }
 
-    /// The same question with the other model of time, if that may decide what this one has not.
+    /// This inquiry with the other time model (absolute or relative), if a second attempt may decide what
+    /// `verdict` left undecided.
     pub fn retried(&self, worlds: &Worlds, verdict: &Verdict) -> Option<Inquiry> {
         let may_help = self.earlier.is_none()
             && *verdict != Verdict::Holds
@@ -82,8 +87,9 @@ impl Inquiry {
     }
 }
 
-/// Relative time with the least horizon, for code that reads the clock. The length of a jump is no moment, so
-/// no horizon covers it.
+/// Relative time if the protocol's code reads the clock, otherwise absolute time. It starts with the smallest
+/// `Horizon`, the limit up to which gaps between times stay exact. If the budget has clock jumps, all gaps
+/// stay exact, because a jump's length is not a point in time and so no `Horizon` covers it.
 fn relative(worlds: &Worlds) -> TimeModel {
     match worlds.origin().config().declares(|it| it.reads_clock) {
         true => TimeModel::Relative(

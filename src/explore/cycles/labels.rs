@@ -1,4 +1,4 @@
-//! The fairness conditions of a design's transitions.
+//! Computes the fairness conditions that each transition of a user-defined model satisfies and requires.
 
 use language::Fairness;
 
@@ -9,7 +9,7 @@ use crate::protocol::TimerChange;
 use stdx::fingerprint_table::FingerprintTable;
 use stdx::stable_hash::{hash_of, scramble};
 
-/// Numbers the conditions and the labels of a graph.
+/// Interns the fairness conditions and edge labels of a graph, giving each distinct one a number.
 #[derive(Default)]
 pub(super) struct Labeller {
     conditions: FingerprintTable<Condition>,
@@ -17,7 +17,8 @@ pub(super) struct Labeller {
 }
 
 impl Labeller {
-    /// The label of one of a state's transitions, whose step has this key.
+    /// Returns the index of a transition's label in `graph.labels`, adding the label if it is new. `step` is
+    /// the key of the transition's step, and `all` holds all transitions from the same state.
     pub fn label(
         &mut self,
         graph: &mut Graph,
@@ -53,11 +54,12 @@ impl Labeller {
     }
 }
 
-/// The keys of the conditions that a transition satisfies besides its event, and of its requirements.
+/// The keys of the fairness conditions that a transition satisfies besides its own event, and the keys of
+/// those that a cycle containing it must satisfy.
 fn conditions(transition: &Transition, all: &[Transition]) -> (Vec<u64>, Vec<u64>) {
     let (branch, mut satisfies, mut requires) = (&transition.branch, Vec::new(), Vec::new());
     for &(node, change) in &branch.timers {
-        // A timer that is set anew is no longer the one that had to fire.
+        // Setting a timer again replaces the pending timeout, which releases it from its obligation to fire.
         if let TimerChange::Arm { timer, .. } = change {
             satisfies.push(Move::Act(ActionKind::Fire { node, timer }).key());
         }
@@ -65,7 +67,8 @@ fn conditions(transition: &Transition, all: &[Transition]) -> (Vec<u64>, Vec<u64
 
     satisfies.extend(transition.is_progress.then_some(PROGRESS));
 
-    // A summary stands for finitely many copies, so a cycle can only take extra copies that it also sends.
+    // In the counter abstraction, “one or more copies” of a message are still finitely many, so a cycle may
+    // only consume extra copies if it also sends new ones.
     let new_copy = |message: u64| scramble(!message);
     satisfies.extend(transition.merged.iter().copied().map(new_copy));
     requires.extend(transition.takes_extra_copy.then(|| new_copy(transition.event)));
@@ -80,7 +83,8 @@ fn conditions(transition: &Transition, all: &[Transition]) -> (Vec<u64>, Vec<u64
             if effective.contains(outcome) {
                 requires.push(key(*outcome));
             } else if transition.fairness != Fairness::Strong {
-                // The action could take this outcome here without leaving a trace in the run.
+                // With this outcome the action has no effect, so it could have been taken here unnoticed.
+                // Count it as taken.
                 satisfies.push(key(*outcome));
             }
         }

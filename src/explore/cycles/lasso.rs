@@ -1,9 +1,11 @@
-//! The search for a lasso that violates one `eventually_` function: a prefix, and a fair cycle or a dead end.
+//! The search for a lasso that violates one `eventually_` function: a prefix, followed by a fair cycle or a
+//! dead end.
 //!
-//! The search goes breadth-first through the states within the budget. The faults may end in each repaired
-//! state; the states from there on are the vertices of the graph. For `eventually_`, a run leaves the graph
-//! when the property is true. In the whole graph the run goes on, but no cycle leads through such a state.
-//! The graph is examined whenever it has grown enough, so a cycle is found in an infinite graph too.
+//! The search goes breadth-first through the states within the budget. Faults may stop in any state in which
+//! all of them have been repaired; the states from there on are the vertices of the graph. For `eventually_`,
+//! a run leaves the graph when the property becomes true. With `Extent::WholeGraph` the run continues, but no
+//! cycle may pass through a state in which the property is true. The graph is checked for fair cycles
+//! whenever it has grown enough, so a cycle is found even in an infinite graph.
 
 use std::collections::VecDeque;
 
@@ -19,14 +21,15 @@ use crate::explore::states::{
 };
 use stdx::fingerprint_table::FingerprintTable;
 
-/// The factor by which the graph grows between two examinations.
+/// The factor by which the graph grows between two checks for a fair cycle.
 const GROWTH: usize = 4;
-/// The states that are read ahead together.
+/// The number of frontier states that are prefetched into the processor's cache together.
 const PREFETCHED: usize = 16;
-/// The most rounds of a loop that are moved into its prefix.
+/// The maximum number of iterations of a counterexample's loop that are unrolled into its prefix.
 const UNROLLED_MAX: usize = 3;
 
-/// The most states of a search: in any case, and once a value seems to grow without bound.
+/// The limits on the number of states in a search. `states` always applies; `if_growing` applies once a value
+/// seems to grow without bound.
 #[derive(Clone, Copy)]
 pub(super) struct StateLimit {
     pub states: u64,
@@ -35,30 +38,32 @@ pub(super) struct StateLimit {
 
 /// The end of a counterexample.
 enum Violation {
-    /// A cycle from this vertex, by the keys of its steps; a dead end has none.
+    /// A cycle, given by its first vertex and the keys of its steps. For a dead end the list of steps is
+    /// empty.
     Lasso(u32, Vec<u64>),
-    /// An invariant is false in a state: its fingerprint, and its parent's.
+    /// An invariant is violated. The array holds the fingerprints of the violating state and of its parent.
     Invariant([u64; 2], Finding),
 }
 
 pub(super) struct LassoSearch {
     goal: Handler,
-    /// True if the goal has no verdict in a state with a summary.
+    /// True if the liveness property counts messages, and so cannot be evaluated in a state where the counter
+    /// abstraction has merged copies of a message.
     counts_messages: bool,
     is_whole: bool,
     limit: StateLimit,
-    /// The states within the budget.
+    /// The visited states in which faults can still happen. They make up the prefixes of lassos.
     prefixes: Visited,
     frontier: VecDeque<(u64, SearchState)>,
     depth: usize,
     left_in_level: usize,
-    /// The vertex of each state after the end of faults.
+    /// Maps the fingerprint of each state reached after faults have stopped to its vertex, or to `OUTSIDE`.
     vertices: FingerprintTable<u32>,
     /// The fingerprints of each vertex and of its parent.
     tree: Vec<[u64; 2]>,
     graph: Graph,
     labeller: Labeller,
-    /// The size at which the graph is examined next.
+    /// The size at which the graph is next checked for a fair cycle.
     examined_at: usize,
     growing: Option<String>,
     violation: Option<Violation>,
@@ -119,7 +124,8 @@ impl LassoSearch {
         let is_hopeless =
             |most| self.growing.is_some() && (states >= most || self.depth >= 2 * RUN_STEPS);
         let is_full = states > self.limit.states || self.limit.if_growing.is_some_and(is_hopeless);
-        // With summaries or free events, values can grow even before the end of faults.
+        // With the counter abstraction or with unlimited events, values can grow without bound even before
+        // faults stop.
         let is_widened = worlds.variant.extent == Extent::Widened;
         let is_abstract_prefix =
             |it: &SearchState| !it.is_fair() && (is_widened || it.has_summary());
@@ -170,13 +176,15 @@ impl LassoSearch {
         self.frontier.push_back((own, state));
     }
 
-    /// The vertex of a state after the end of faults. A new one joins the frontier.
+    /// Returns the vertex of a state reached after faults have stopped, or `OUTSIDE` if the state is not part
+    /// of the graph. A new vertex is added to the frontier.
     fn visit_vertex(&mut self, worlds: &Worlds, [own, parent]: [u64; 2], make: Make<'_>) -> u32 {
         if let Some(known) = self.vertices.get(own) {
             return *known;
         }
         let (state, mut vertex) = (make(), OUTSIDE);
-        // An invariant may rely on the declared budget, which the whole graph exceeds.
+        // An invariant may rely on the declared budget, so it is not checked with `Extent::WholeGraph`, whose
+        // runs exceed that budget.
         if !self.is_whole
             && let Some(finding) = worlds.late_violation(&state)
         {
@@ -214,7 +222,8 @@ impl LassoSearch {
         self.graph.end_vertex(!is_stability(&self.goal) || self.may_be_false(worlds, state));
     }
 
-    /// The verdict if the graph were complete.
+    /// Checks the graph built so far for a fair cycle, and returns the verdict that would apply if the graph
+    /// were complete.
     fn examine(&mut self) -> Verdict {
         match fair_cycle(&self.graph) {
             Cycle::None => Verdict::Holds,
@@ -241,7 +250,8 @@ impl LassoSearch {
             (step, _, state) = worlds.successor(&state, &mut |step, _| step.key() == *key)?;
             steps.push(step);
         }
-        // The times of the first rounds may differ from those of all later ones.
+        // With relative time, the loop's first iterations may be timed differently from all later ones, so
+        // unroll them into the prefix until the loop can repeat.
         let mark = steps.len() - cycle.len() - 1;
         let round = steps[mark + 1..].to_vec();
         for _ in 0..UNROLLED_MAX {
@@ -253,7 +263,7 @@ impl LassoSearch {
         Some((steps, worlds.liveness_violation(&self.goal, &state, cycle.is_empty())))
     }
 
-    /// The steps to a state, and that state.
+    /// Reconstructs the run to the state with the fingerprint `last`. Returns its steps and that state.
     fn run_to(
         &self,
         worlds: &Worlds,

@@ -1,6 +1,6 @@
-//! The searches that follow the first one, in whatever order and on however many workers that ran: for fair
-//! cycles that violate an `eventually_` function, for runs beyond the bounds that nobody declared, and for
-//! the way to a dead end.
+//! The searches that follow the main search, whatever strategy and number of workers that used. They look for
+//! fair cycles that violate an `eventually_` function, for runs beyond the default bounds that the user did
+//! not declare, and for a run that leads to a dead end.
 
 pub(crate) mod fair_cycle;
 pub(crate) mod graph;
@@ -23,23 +23,25 @@ use refinement::Refinement;
 
 /// The number of states at which a search is probed for values that grow without bound.
 const PROBED_AT: u64 = 1_000_000;
-/// The number of states at which a search with such values gives up.
+/// The number of states at which a search gives up if some values seem to grow without bound.
 const GROWING_STATES_MAX: u64 = 50_000;
-/// For source code that declares no design: the states of the search of its whole graph, which a pass
-/// does not need, and the smallest number of further states for its search for cycles.
+/// A state limit for user-defined protocols that use no model declarations such as `cluster(…)`. It limits
+/// the search with `Extent::WholeGraph`, which a passing verdict does not need. It is also the smallest
+/// number of extra states that the search for cycles gets.
 const UNDECLARED_STATES: u64 = 5_000;
-/// A search beyond the budget gets the limit of states divided by `BEYOND_DIVISOR`, plus `BEYOND_FACTOR`
-/// states for each state within the budget.
+/// A search beyond the budget may visit the overall state limit divided by `BEYOND_DIVISOR`, plus
+/// `BEYOND_FACTOR` states for each state that was found within the budget.
 const BEYOND_DIVISOR: u64 = 50;
 const BEYOND_FACTOR: u64 = 16;
 /// The approximate cost of a state in relative time, as a multiple of that of an ordinary state.
 const RELATIVE_COST: u64 = 25;
-/// The searches for a run to a dead end, each with its limit of states, until one succeeds. Any run of a
-/// terminating design reaches a dead end, and a deadlock often lies near the start.
+/// The strategies that are tried in turn to find a run to a dead end, each with its state limit. Depth-first
+/// search suits a terminating model, in which every run reaches a dead end; breadth-first search suits a
+/// deadlock, which often lies near the start.
 const DEAD_END_SEARCHES: [(Strategy, u64); 3] =
     [(Strategy::Depth, 100), (Strategy::Breadth, 100), (Strategy::Depth, u64::MAX)];
 
-/// A search that goes on with fair cycles when it has found nothing else.
+/// Wraps a search so that, if it finds nothing, it continues with the search for fair cycles.
 pub fn with_cycles(search: Box<dyn Search<Worlds>>, limits: Limits) -> Box<dyn Search<Worlds>> {
     if search.space().origin().config().design().is_none() {
         return search;
@@ -57,8 +59,8 @@ pub fn with_cycles(search: Box<dyn Search<Worlds>>, limits: Limits) -> Box<dyn S
     Box::new(search)
 }
 
-/// True if a search that has come so far should end as if at its limit of states, because values seem to grow
-/// without bound. Never if that limit is not the default.
+/// True if a search with these counts should stop as if it had reached its state limit, because some values
+/// seem to grow without bound. Always false if the state limit is not the default.
 pub fn is_endless(worlds: &Worlds, counts: &Counts, limits: Limits) -> bool {
     let is_long = counts.distinct >= PROBED_AT || counts.depth as usize >= growth::RUN_STEPS / 8;
     is_long
@@ -75,7 +77,7 @@ fn growing_within_budget(worlds: &Worlds) -> Option<&String> {
 struct Cycles {
     first: Box<dyn Search<Worlds>>,
     limits: Limits,
-    /// The end of the first search.
+    /// How the main search ended; `None` while it is still running.
     ended: Option<Progress>,
     inquiries: VecDeque<Inquiry>,
     present: Option<Refinement>,
@@ -85,7 +87,7 @@ struct Cycles {
 }
 
 impl Cycles {
-    /// Notices the end of the first search, or that it would have none.
+    /// Checks whether the main search has ended or seems endless, and if so queues the follow-up searches.
     fn watch_first(&mut self) {
         let worlds = self.first.space();
         let progress = match self.first.progress() {
@@ -128,7 +130,7 @@ impl Cycles {
                 beyond(UNDECLARED_STATES.max(self.limits.states / BEYOND_DIVISOR))
             }
             (false, Extent::WholeGraph) => UNDECLARED_STATES,
-            // A pass stands without the whole graph, so few states must do.
+            // A passing verdict does not depend on this search, so it gets only a small state limit.
             (true, Extent::WholeGraph) if is_relative => share,
             (true, Extent::Budget) if !is_relative => u64::from(u32::MAX / 2),
             _ => share + BEYOND_FACTOR * distinct,
@@ -138,7 +140,7 @@ impl Cycles {
         StateLimit { states, if_growing }
     }
 
-    /// Expands a state of the present later search.
+    /// Expands one state of the current follow-up search, starting the next queued search if none is running.
     fn follow_up(&mut self) {
         let worlds = self.first.space();
         if self.present.is_none() {
@@ -148,7 +150,8 @@ impl Cycles {
         }
         let Some(verdict) = self.present.as_mut().and_then(|it| it.go_on(worlds)) else { return };
         let Some(Refinement { inquiry, counterexample, .. }) = self.present.take() else { return };
-        // The finding names the violated property, which may be another than the question's.
+        // The counterexample names the violated property itself, which may differ from the one that the
+        // inquiry asked about.
         self.found = counterexample;
         match inquiry.retried(worlds, &verdict) {
             _ if self.found.is_some() => {}
@@ -179,7 +182,8 @@ impl Cycles {
             _ if verdict == Verdict::Holds && self.inquiries.iter().any(is_widened) => {}
             _ => {
                 self.inquiries.retain(|it| !is_widened(it));
-                // A complete wider search has covered the whole graph, unless a declared bound cut it off.
+                // A complete search without the default bounds makes the remaining `Extent::WholeGraph`
+                // searches redundant, unless a declared bound cut it off.
                 let is_covered = verdict == Verdict::Holds && !Inquiry::leaves_states_out(worlds);
                 self.inquiries.retain(|_| !is_covered);
                 worlds.cycle_evidence().widened = Some(verdict);

@@ -1,8 +1,10 @@
-//! Decides a question for any number of message copies, from below and from above.
+//! Decides a safety or liveness question for any number of equal messages in flight, by combining an
+//! under-approximation with an over-approximation.
 //!
-//! A *bounded* search has only real runs, and is complete if its bound blocked nothing. An *abstract* search
-//! covers all runs, and is a proof if it finds nothing. If neither decides, the bound and the threshold of
-//! the abstraction are doubled. Each round has at most half the states of the last.
+//! A *bounded* search limits the copies of a message. It has only real runs, and is complete if its bound
+//! blocked nothing. An *abstract* search covers all runs, and is a proof if it finds nothing. If neither
+//! decides the question, the bound and the threshold of the abstraction are doubled for another round. Each
+//! round may visit at most half as many states as the previous one.
 
 use super::inquiry::{Inquiry, Question};
 use super::is_endless;
@@ -10,19 +12,24 @@ use super::lasso::{LassoSearch, StateLimit};
 use crate::explore::search::{Breadth, Finding, Limits, Progress};
 use crate::explore::states::{DOUBLINGS_MAX, Extent, Move, TimeModel, Variant, Verdict, Worlds};
 
-/// A larger bounded search pauses for the abstract one, which is often smaller.
+/// The number of states after which a bounded search that has met its bound on message copies pauses to let
+/// the abstract search run, which is often smaller.
 const BOUNDED_STATES_FIRST: u64 = 50_000;
-/// A search in which time has stalled can prove nothing, and only looks for a short counterexample.
+/// The state limit of a search that could not let time pass in some state. Such a search can prove nothing,
+/// and only looks for a short counterexample.
 const STALLED_STATES_MAX: u64 = 5_000;
-/// With so many calls of the solver for times, a search counts as having reached both limits above.
+/// After this many calls of the solver for time constraints, a search counts as having exceeded both
+/// `BOUNDED_STATES_FIRST` and `STALLED_STATES_MAX`.
 const SOLVER_CALLS_MAX: usize = 2_000;
-/// States with many copies are slow, so the second round gets only these and a sixteenth of the limit.
+/// The second round may visit at most this many states plus a sixteenth of the first round's limit, because
+/// states with many message copies are slow to expand.
 const WIDENED_STATES: u64 = 100_000;
 
-/// After this many restarts, the horizon is assumed to grow without end.
+/// The maximum number of restarts with a larger `Horizon`, the limit up to which gaps between times stay
+/// exact. After that, the required limit is assumed to grow without end.
 const RESTARTS_MAX: u32 = 24;
 
-/// One search, in a state space of its own.
+/// A single bounded or abstract search, for safety or for liveness, with its own state space.
 enum Pass {
     Safety(Box<Breadth<Worlds>>),
     Liveness(Box<Worlds>, Box<LassoSearch>),
@@ -49,7 +56,8 @@ impl Pass {
         }
     }
 
-    /// Expands a state. A search that has met a limit proves nothing.
+    /// Expands one state, and returns the verdict once there is one. A search that has met a limit proves
+    /// nothing, so its verdict becomes `Incomplete`.
     fn go_on(&mut self) -> Option<Verdict> {
         let verdict = self.expand();
         let worlds = self.worlds();
@@ -89,7 +97,8 @@ impl Pass {
         }
     }
 
-    /// `None` if the run may be unfair, or has no real times before the end of the clock.
+    /// The steps and the finding of the counterexample. `None` if the run may be unfair, or if its steps
+    /// cannot be given concrete times within the clock's range.
     fn counterexample(&self) -> Option<(Vec<Move>, Finding)> {
         let run = match self {
             Pass::Safety(search) => search.run().map(|it| it.1).zip(search.finding().cloned()),
@@ -111,16 +120,18 @@ impl Pass {
 
 pub(super) struct Refinement {
     pub inquiry: Inquiry,
-    /// The limit of the first round, and that of the present one.
+    /// The state limit of the first round. `limit` is that of the current round.
     first_limit: StateLimit,
     limit: StateLimit,
     doublings: u32,
     restarts: u32,
-    /// The searches of this round that are under way.
+    /// This round's bounded search, while it is unfinished. `proof` holds the abstract search in the same
+    /// way.
     bounded: Option<Pass>,
     proof: Option<Pass>,
     has_tried_proof: bool,
-    /// The verdict if the bounded search has reached its limit and the proof fails.
+    /// The verdict to report if the abstract search proves nothing. It is set when the bounded search reaches
+    /// its limit.
     exhaustion: Option<Verdict>,
     /// The values that seemed to grow without bound in an abstract search.
     growing: Option<String>,
@@ -130,7 +141,8 @@ pub(super) struct Refinement {
 impl Refinement {
     pub fn new(worlds: &Worlds, inquiry: Inquiry, limit: StateLimit) -> Self {
         let Inquiry { question, variant, .. } = &inquiry;
-        // For safety within the budget, the first search was the first bounded one.
+        // For safety within the budget, the main search has already served as the first round's bounded
+        // search.
         let is_new = matches!(question, Question::Liveness(_)) || variant.extent != Extent::Budget;
         let bounded = is_new.then(|| Pass::new(question, worlds.bounded(*variant), limit));
         Refinement {
@@ -152,7 +164,9 @@ impl Refinement {
         Variant { doublings: self.doublings, ..self.inquiry.variant }
     }
 
-    /// Starts again after a search that has met a limit, if a greater horizon helps. Cycles need a horizon.
+    /// Handles a search that ended incomplete. If the code compared times further apart than the search keeps
+    /// exact, restarts with a larger `Horizon`; otherwise returns `Incomplete`. The last resort is no
+    /// `Horizon` at all, which a search for cycles cannot use.
     fn restart(&mut self, worlds: &Worlds, ended: &Pass) -> Option<Verdict> {
         let time = match ended.worlds().outgrown_time() {
             Some(time) if self.restarts < RESTARTS_MAX => time,
@@ -211,7 +225,8 @@ impl Refinement {
         }
         let reached = worlds.evidence().reached;
         let reaches_more = proof.worlds().evidence().reached.iter().any(|it| !reached.contains(it));
-        // No bound blocks anything here, so a wider one would not help.
+        // The abstract search has no bound on message copies, so raising the bound would not unblock the
+        // event.
         let is_final = verdict == Verdict::Blocked && self.doublings > 0;
         if !is_final && (verdict != Verdict::Holds || reaches_more) {
             return None;
@@ -235,7 +250,7 @@ impl Refinement {
                 }
                 worlds.set_finding_in(self.variant());
             }
-            // The abstraction forgets the due times of repeating timers.
+            // The abstract search may still succeed, because it forgets the due times of repeating timers.
             Verdict::Unbounded(_) if verdict.blames_clock() => {
                 self.exhaustion = Some(verdict);
                 return None;
@@ -252,7 +267,8 @@ impl Refinement {
         Some(verdict)
     }
 
-    /// Begins the next round, or gives up.
+    /// Begins the next round with a doubled bound on message copies. Returns a verdict instead if the bound
+    /// cannot be doubled again.
     fn widen(&mut self, worlds: &Worlds) -> Option<Verdict> {
         if self.doublings == DOUBLINGS_MAX {
             return Some(Verdict::NetworkFull);

@@ -1,4 +1,5 @@
-//! The bounds of a search that nobody has declared. They give the search a start, and are then widened.
+//! The default bounds of a search, which apply where the user has declared none. The main search uses them,
+//! and a later search lifts them.
 
 use language::Value;
 
@@ -8,7 +9,7 @@ use crate::model::operation::Operation;
 use crate::protocol::tolerance::FaultKind;
 use crate::scenario::Scenario;
 
-/// The parts of a plan that are defaults.
+/// The bounds of a search plan that come from defaults rather than from the user.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Defaults {
     /// The default number of each kind of event that nobody has bounded; zero for the others.
@@ -20,16 +21,17 @@ pub(crate) struct Defaults {
 }
 
 impl Defaults {
-    /// The kinds of event that a later search gets in any number. No protocol tolerates any number of
-    /// Byzantine nodes, so that default stays.
+    /// The kinds of event whose default bound a later search lifts, allowing any number of them. The bound on
+    /// Byzantine nodes stays, because no protocol tolerates any number of those.
     pub fn widened(&self) -> impl Iterator<Item = BudgetedEvent> {
         BudgetedEvent::all()
             .filter(|kind| self.budget.of(*kind) > 0 && *kind != BudgetedEvent::Liar)
     }
 }
 
-/// Adds operations of each kind in turn, as far as a plan has room. Written values stay unique, since
-/// invariants may rely on that.
+/// Extends the operations that clients may call, cycling through their kinds, until the plan has `OFFERS_MAX`
+/// allowed operations and actions. Each added `put` or `propose` gets a new value, since invariants may rely
+/// on values being unique.
 pub(in crate::explore) fn add_further_offers(plan: &mut Plan) {
     let usual = &plan.offers;
     let is_first = |(index, it): &(usize, &Operation)| {

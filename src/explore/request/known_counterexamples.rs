@@ -1,19 +1,22 @@
-//! Without which rule a run that breaks is known to be found: from which empty scenario, by which request,
-//! what breaks and after how many actions.
+//! The table of known counterexamples. For a protocol rule, it gives the starting scenario and the search
+//! options that find a violation when the rule is off, the violated property, and the number of actions in
+//! the run.
 //!
-//! **Problem.** The figure 8 of Raft takes a rule off, two more that hide it, a setting, a budget, a timer
-//! that stays silent and late messages lost: nobody finds all that by trying.
+//! **Problem.** Reproducing figure 8 of the Raft paper requires switching off one rule and two more that mask
+//! it, a setting, a budget, a timer that never fires, and dropping late messages. Nobody finds all that by
+//! trial and error.
 //!
-//! **Method.** Each subject has a `counterexamples.txt`, a rule a line. The tests search for each line, the
-//! command line takes one with `--counterexample`, and the page opens its scenario and fills its form.
+//! **Method.** Each subject (protocol) has a `counterexamples.txt` with one line for each rule. The tests run
+//! the search of each line, the command line selects one with `--counterexample`, and the web page opens its
+//! scenario and fills in the search form.
 //!
-//! **Properties and goals.** Most rules protect an invariant, or that clients are answered: what a line looks
-//! for is then what breaks. A few protect what no invariant says (a leader from a server that cannot win).
-//! There the line's goals describe the harm, a state that the rule keeps from being reached, and the tests
-//! exhaust the same search with the rule on.
+//! **Properties and goals.** Most rules protect an invariant, or the guarantee that clients are answered, and
+//! their lines search for a violation of it. A few prevent harm that no invariant describes (such as a leader
+//! being disrupted by a server that cannot win). Their lines have goals that describe the harmful state, and
+//! the tests check that the same search with the rule on ends without reaching it.
 //!
-//! **Left out.** What is known is what this explorer has found; a line says of no rule that nothing shorter
-//! breaks without it, unless its search goes level by level.
+//! **Left out.** The table only lists what this explorer has found. A line does not claim that its run is the
+//! shortest, unless its search goes level by level.
 
 use serde::Serialize;
 use stdx::Phrase;
@@ -23,45 +26,49 @@ use crate::protocols::python::{self, examples};
 use crate::scenario::{Scenario, text};
 use crate::world::Config;
 
-/// The merged tables of the subjects that are written in Rust.
+/// The generated table that merges the `counterexamples.txt` files of all protocols written in Rust.
 const TABLE: &str = include_str!("../../generated/counterexamples.txt");
-/// The line from which on the searches are larger ones.
+/// The prefix of the table line that separates the quick searches from the slower ones after it.
 const LARGER: &str = "==";
 const COLUMN: &str = " | ";
 const PART: &str = "; ";
-/// The word in the place of a property where the request's goals are reached.
+/// The word in the table's property column for a search that reaches its goals instead of violating a
+/// property.
 const GOAL: &str = "goal";
-/// The part of a header after which steps follow.
+/// The word in the table's scenario column that separates the header lines from the steps.
 const THEN: &str = "then";
-/// The mark of a name that is no rule.
+/// The prefix of a name in the table's rule column that names a counterexample found with all rules on,
+/// rather than a rule.
 const NO_RULE: char = '!';
 
-/// A rule, and how a run that breaks without it is found.
+/// A known counterexample: a protocol rule, and the search that finds a violation when the rule is off.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Hunt<'a> {
     /// The protocol's stable name.
     pub protocol: &'a str,
-    /// The protocol as a scenario names it: with the name of its text, if it is written as one.
+    /// The protocol as a scenario's `protocol` line names it. For a protocol given as source code, this
+    /// includes the name of that source.
     #[serde(skip)]
     named: &'a str,
-    /// The rule's; or the counterexample's own, if it is found with all rules on.
+    /// The name of the rule that is switched off, or the counterexample's own name if it is found with all
+    /// rules on.
     pub rule: &'a str,
     #[serde(skip)]
     has_rule: bool,
-    /// True if looking for it takes long enough to be left out of the ordinary tests.
+    /// True if the search takes so long that the ordinary tests skip it.
     pub is_larger: bool,
-    /// The lines of the empty scenario's header behind its protocol.
+    /// The lines of the starting scenario that follow its `protocol` line.
     #[serde(skip)]
     header: Vec<&'a str>,
-    /// The empty scenario from which a run is searched for, with the rule off.
+    /// The text of the scenario from which the search starts, with the rule off.
     pub text: String,
-    /// The lines of the request.
+    /// The search options, one for each element.
     pub request: Vec<&'a str>,
-    /// The property that breaks; `None` where the request's goals are reached instead.
+    /// The violated property; `None` if the search reaches its goals instead.
     pub property: Option<&'a str>,
-    /// The number of actions of the run; where the search is a walk, the most of them.
+    /// The number of actions in the counterexample. If the search is a random walk, this is an upper bound.
     pub length: u32,
 }
 
@@ -95,13 +102,13 @@ impl<'a> Hunt<'a> {
         })
     }
 
-    /// The scenario from which its run is searched, with the rule on.
+    /// The text of the starting scenario with the rule left on, as a control experiment.
     pub fn control(&self) -> String {
         scenario(self.named, &self.header, None)
     }
 
-    /// True if it is about the protocol of a scenario. An example counts in every version that a stored link
-    /// may carry; of a text that was edited nothing is known.
+    /// True if this counterexample applies to the scenario's protocol. A built-in example matches in every
+    /// version that a stored link may contain; edited source code matches nothing.
     pub fn is_about(&self, scenario: &Scenario) -> bool {
         self.is_about_config(scenario.descriptor(), &scenario.config)
     }
@@ -125,7 +132,7 @@ impl<'a> Hunt<'a> {
         self.request.join("\n")
     }
 
-    /// The finding, as the table names it.
+    /// The name of the violated property, or `goal` if the search reaches its goals instead.
     pub fn found(&self) -> &'a str {
         self.property.unwrap_or(GOAL)
     }
@@ -140,15 +147,16 @@ fn scenario(protocol: &str, header: &[&str], without: Option<&str>) -> String {
     steps.iter().skip(1).fold(text, |text, step| text + step + "\n")
 }
 
-/// The counterexamples of rules, in the table's order.
+/// The known counterexamples that need a rule switched off, in the table's order.
 ///
 /// # Errors
-/// The wrong line, with what was expected and what was found.
+/// Names the malformed line of the table, with what was expected and what was found.
 pub fn hunts() -> Result<Vec<Hunt<'static>>, Phrase> {
     Ok(all_known()?.into_iter().filter(|hunt| hunt.has_rule).collect())
 }
 
-/// These, and those that are found with all rules on.
+/// All known counterexamples: those that need a rule switched off, and those that are found with all rules
+/// on.
 pub fn all_known() -> Result<Vec<Hunt<'static>>, Phrase> {
     let mut known = read(TABLE)?;
     known.extend(read(examples::counterexamples())?);

@@ -1,16 +1,20 @@
-//! Bounded liveness: from a state on nothing surprising happens, and every event happens when it is due, the
-//! oldest message first, for [`PROGRESS_MS`].
+//! Bounded liveness checks. From a given state, the cluster is simulated for [`PROGRESS_MS`] without further
+//! faults. Every event happens when it is due, the oldest message first.
 //!
-//! **Answered**: all that is broken is repaired first; whoever waits for an answer then must get one.
-//! **Answered unrepaired**: the same, but what is down stays down, and what is cut off stays cut off. Few
-//! protocols promise it of every state: the plan has to say what may be down.
-//! **Converged**: all is repaired, and at some moment all copies of a key must be the same. The protocol says
-//! who keeps one: a view service, a spare server or a shard of other accounts has none.
-//! **Liveness**: all is repaired, and at some moment all `eventually_` functions of source code must be true.
-//! Convergence demands that too. A design leaves this to [`crate::explore::with_cycles`].
+//! The properties are:
+//! - **Answered**: all faults are repaired first, and every client that is waiting for an answer must get
+//!   one.
+//! - **Answered unrepaired**: as before, but crashed nodes stay down and cut links stay cut. Few protocols
+//!   guarantee this in every state, so the plan has to say what may be down.
+//! - **Converged**: all faults are repaired, and at some point all copies of a key must be equal. The
+//!   protocol says which nodes keep a copy: a view service, a spare server or a shard of other accounts has
+//!   none.
+//! - **Liveness**: all faults are repaired, and at some point all `eventually_` functions of a user-defined
+//!   protocol must be true. Convergence demands that too. A protocol that declares a model leaves this to
+//!   [`crate::explore::with_cycles`].
 //!
-//! This is liveness for one fair schedule and a bounded time: what it finds is a run after which that
-//! schedule does not lead there, and not a proof that none would.
+//! This checks only one fair schedule, for a bounded time. A violation is a run after which that schedule
+//! fails to satisfy the property; it does not prove that every schedule would fail.
 
 use serde::{Deserialize, Serialize};
 
@@ -25,19 +29,19 @@ use crate::world::{Schedule, World};
 use stdx::sorted_map::SortedSet;
 use stdx::{Phrase, phrase};
 
-/// The most actions within which it must be so.
+/// The maximum number of actions that are simulated while waiting for a liveness property to become true.
 const PROGRESS_ACTIONS: u32 = 5_000;
-/// A design's actions take turns, one among so many events.
+/// Once in this many simulated steps, one of a user-defined model's enabled actions runs. They take turns.
 const ACTION_PERIOD: u32 = 8;
 
-/// What looking ahead from states has shown, beside findings.
+/// What the bounded liveness checks have observed, apart from violations.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 pub(in crate::explore) struct Outlook {
     /// True if a client was waiting in some state.
     pub has_waited: bool,
     /// True if two nodes kept a copy of one key.
     pub has_compared: bool,
-    /// The rules that were off where they would have decided something.
+    /// A bit for each switched-off protocol rule that would have applied during a check.
     pub missed: u64,
     /// The line of an `eventually_` function that stayed false.
     pub late: Option<u32>,
@@ -52,7 +56,7 @@ impl Outlook {
     }
 }
 
-/// True if a finding's property is one of those here.
+/// True if `property` names one of the liveness properties that this module checks.
 pub(in crate::explore) fn is_liveness(property: &str) -> bool {
     [ANSWERED, UNREPAIRED, CONVERGED, LIVENESS].contains(&property)
 }
@@ -79,12 +83,13 @@ pub(in crate::explore) fn finding(
     })
 }
 
-/// The world later on; sooner where it is as it must be.
+/// Simulates a copy of the world without further faults, after repairing the existing ones if `is_repaired`.
+/// Returns that copy as soon as `is_so` accepts it, or when time or actions run out.
 fn later(world: &World, is_repaired: bool, is_so: &mut dyn FnMut(&World) -> bool) -> World {
     let mut later = world.clone();
     if is_repaired {
         for repair in repairs(world) {
-            // A part that was repaired together with another one cannot be repaired again.
+            // An earlier repair may have fixed this fault too, so a refusal is ignored.
             let _ = later.apply(&repair.at(world.now_ms()));
         }
     }
@@ -112,7 +117,8 @@ fn when(is_repaired: bool) -> &'static str {
     if is_repaired { "after everything healed" } else { "later, although nothing else went wrong" }
 }
 
-/// The client that gets no answer, in words.
+/// Describes a pending client operation that gets no answer when the world runs on without further faults;
+/// `None` if all are answered.
 fn unanswered(world: &World, is_repaired: bool, outlook: &mut Outlook) -> Option<Phrase> {
     let records = world.history().records();
     let open =
@@ -140,15 +146,16 @@ fn unanswered(world: &World, is_repaired: bool, outlook: &mut Outlook) -> Option
     ))
 }
 
-/// The step with which a scenario claims that a client's last operation has no answer, if that is so.
+/// The scenario step that asserts that a client's last operation has no answer; `None` if it has one, or if
+/// the client has called nothing.
 pub(crate) fn expect_no_answer(world: &World, client: ClientId) -> Option<Step> {
     let last = world.history().records().iter().rfind(|it| it.client == client)?;
     let reply = if last.gave_up_step.is_some() { "gave-up" } else { "open" };
     last.completion.is_none().then(|| Step::Expect(Expectation::Reply(client, reply.to_owned())))
 }
 
-/// The `eventually_` of a text that stays false or, if copies are compared, two nodes that do not come to
-/// hold the same, in words.
+/// Repairs all faults and lets the world run on. Describes an `eventually_` function that stays false or, if
+/// `compares` is set, two nodes whose data do not converge. `None` if there is neither.
 fn apart(world: &World, compares: bool, outlook: &mut Outlook) -> Option<Phrase> {
     let mut differs =
         |world: &World| compares.then(|| compared(world, &mut outlook.has_compared))?;
@@ -174,15 +181,15 @@ fn apart(world: &World, compares: bool, outlook: &mut Outlook) -> Option<Phrase>
     ))
 }
 
-/// A key of which two nodes that are to hold the same hold different values, and these; `absent` where a node
-/// has none.
+/// A key on which two replicas disagree, with each node and its value. The value is `absent` if the node
+/// lacks the key.
 pub(crate) struct Difference {
     pub key: Phrase,
     pub sides: [(NodeId, Phrase); 2],
 }
 
 impl Difference {
-    /// The steps with which a scenario claims it.
+    /// The two scenario steps that assert each node's value of the key.
     pub fn expectations(self) -> [Step; 2] {
         let fact = format!("value {}", self.key);
         let side = |(node, value): (NodeId, Phrase)| Expectation::Fact {
@@ -199,7 +206,8 @@ pub(crate) fn difference(world: &World) -> Option<Difference> {
     compared(world, &mut false)
 }
 
-/// The same; `has_compared` is set if any two copies were compared.
+/// The first key on which two replicas disagree, if any. Sets `has_compared` if any two copies of a key were
+/// compared.
 fn compared(world: &World, has_compared: &mut bool) -> Option<Difference> {
     let nodes = (0..world.config().nodes).map(NodeId);
     let data: Vec<_> = nodes.map(|node| (node, world.node_view(node).data)).collect();

@@ -1,19 +1,22 @@
-//! A person's request for an exploration, in words: the command line's options and the page's fields are
-//! the same lines, read by the same code.
+//! A user's request for a search, as text. The command line's options and the web page's form fields become
+//! the same lines, which the same code parses.
 //!
-//! One option a line, its value behind it: `budget timers=3,crashes=1`, `allow put x 1`,
-//! `allow command n1 add-server n4`, `silent election`, `ask-leaders`, `drop-stale`, `wait 1000`,
-//! `goal leaders 2`, `property linearizable`, `only`, `no equal`, `search deepening`,
-//! `seed 7`, `depth 20`, `states 100000`. What is not said is as [`Request::usual`] has it.
+//! Each line has one option, followed by its value: `budget timers=3,crashes=1`, `allow put x 1`, `allow
+//! command n1 add-server n4`, `silent election`, `ask-leaders`, `drop-stale`, `wait 1000`, `goal leaders 2`,
+//! `property linearizable`, `only`, `no equal`, `search deepening`, `seed 7`, `depth 20`, `states 100000`.
+//! Options that are not given keep their defaults from [`Request::usual`].
 //!
-//! What is allowed happens once. It is either an operation, which some client may call, or an action as a
-//! scenario writes it (`timeout n1 election`, `crash n1 n2`, `command n1 add-server n4`), which excludes
-//! all other events of its kind. It brings its budget, unless a budget names that kind.
+//! What an `allow` line names happens at most once in a run. It is either an operation, which some client may
+//! call, or an action in scenario syntax (`timeout n1 election`, `crash n1 n2`, `command n1 add-server n4`),
+//! which excludes all other events of its kind. The budget grows to cover it, unless the user has set the
+//! budget for that kind.
 //!
-//! A kind of event that only a default bounds is [widened](defaults). After a `budget`, `widen` makes those
-//! numbers defaults again that equal the default, as in a form that nobody has changed.
+//! If only a default bounds a kind of event, a later search [lifts that bound](defaults). After a `budget`
+//! line, `widen` makes the numbers that equal the default count as defaults again, as in a form that nobody
+//! has changed.
 //!
-//! A search checks all that the protocol declares. `property` adds to that; with `only` it replaces it.
+//! A search checks all properties that the protocol declares. `property` adds to them; together with `only`
+//! it replaces them.
 
 mod defaults;
 mod known_counterexamples;
@@ -42,20 +45,20 @@ use crate::model::operation::Operation;
 use crate::scenario::{Expectation, Scenario, Step, text};
 use stdx::{Phrase, Say, phrase};
 
-/// A request: the events that may happen, the aim, and the limits.
+/// A request for a search: which events may happen, what to look for, the strategy and the limits.
 #[derive(Clone, Debug)]
 pub struct Request {
-    /// The events that may happen, and the aim.
+    /// The events that may happen, and the goals or properties to check.
     pub plan: Plan,
-    /// In which order states are looked at.
+    /// The search strategy and its random seed.
     pub way: Way,
     /// The limits at which the search ends.
     pub limits: Limits,
     /// True until `allow` names an operation.
     offers_are_usual: bool,
-    /// The budget before offers bring theirs.
+    /// The budget before it is raised to cover the operations and actions named by `allow`.
     budget: Budget,
-    /// Not zero for the kinds whose number somebody chose.
+    /// Non-zero for each kind of event whose count was set explicitly rather than by default.
     chosen: Budget,
     /// The default count of each kind of event that the user has not bounded; zero for the other kinds.
     default_budget: Budget,
@@ -66,14 +69,15 @@ pub struct Request {
     may_add_offers: bool,
     /// The properties that options name.
     named: Properties,
-    /// True if no others are checked.
+    /// True if the option `only` was given, so that the properties in `named` replace the declared ones.
     is_only: bool,
-    /// What these made of the plan. If it differs, a program has assigned to the plan.
+    /// The budget and properties that `derive_plan` last wrote into `plan`. If the plan's values differ, a
+    /// library user has assigned them directly.
     derived: (Budget, Properties),
 }
 
 impl Request {
-    /// The request of a person who names nothing.
+    /// The default request for a scenario, which applies if no option is given.
     pub fn usual(scenario: &Scenario) -> Self {
         let mut request = Request {
             plan: Plan {
@@ -99,7 +103,8 @@ impl Request {
         request
     }
 
-    /// Sets the parts of the plan that several options decide, in whatever order these come.
+    /// Recomputes the plan's budget and properties. Each depends on several options, which may come in any
+    /// order.
     fn derive_plan(&mut self, scenario: &Scenario) {
         let plan = &mut self.plan;
         let operations = if self.offers_are_usual { 0 } else { plan.offers.len() };
@@ -185,7 +190,7 @@ impl Request {
         let mut request = Request::usual(scenario);
         for line in lines.lines().map(str::trim).filter(|line| !line.is_empty()) {
             let (option, value) = line.split_once(' ').unwrap_or((line, ""));
-            // Stored tasks and tables of counterexamples have these words.
+            // Saved tasks and the tables of counterexamples use these aliases.
             let option = match option {
                 "offer" => "allow",
                 "timely" => "drop-stale",
@@ -199,11 +204,11 @@ impl Request {
         Ok(request)
     }
 
-    /// Sets one option. Offers, goals, properties, silent timers and reductions to do without
-    /// add up.
+    /// Sets one option. Allowed operations and actions, goals, properties, silent timers and disabled
+    /// reductions accumulate if their option is repeated.
     ///
     /// # Errors
-    /// The option, with what was expected and what was found.
+    /// Names the invalid option, with what was expected and what was found.
     pub fn set(&mut self, scenario: &Scenario, option: &str, value: &str) -> Result<(), Phrase> {
         let plan = &mut self.plan;
         if plan.budget != self.derived.0 {
@@ -280,11 +285,11 @@ impl Request {
     }
 }
 
-/// The option with which a table of designs removes the faults of the default budget. The other numbers
-/// remain defaults, as they would not after `budget`.
+/// The option that removes all faults from the default budget, used by the counterexample tables of
+/// user-defined models. Unlike with `budget`, the remaining numbers still count as defaults.
 pub const NO_DEFAULT_FAULTS: &str = "no-default-faults";
 
-/// The options for people.
+/// The options that an error message lists for users.
 const OPTIONS: [&str; 15] = [
     "budget",
     "widen",
@@ -330,7 +335,8 @@ fn add_offer(plan: &mut Plan, scenario: &Scenario, value: &str) -> Result<(), Ph
     has_room(plan)
 }
 
-/// The words that an action on offer may begin with, as in a scenario, and what it costs.
+/// The scenario keywords with which an action in an `allow` option may begin, each with the kind of budget
+/// that the action spends.
 const ACTS: [(&str, BudgetedEvent); 11] = [
     ("timeout", BudgetedEvent::Timer),
     ("crash", BudgetedEvent::Crash),
@@ -363,7 +369,8 @@ fn add_acts(plan: &mut Plan, scenario: &Scenario, line: &str) -> Result<(), Phra
     has_room(plan)
 }
 
-/// Each offer is a bit of a state.
+/// Fails if the plan allows more than `OFFERS_MAX` operations and actions, since a search state has one bit
+/// for each.
 fn has_room(plan: &Plan) -> Result<(), Phrase> {
     match plan.offers.len() + plan.acts.len() > OFFERS_MAX {
         true => Err(phrase!("expected at most {0} operations and actions", OFFERS_MAX)),
@@ -396,7 +403,8 @@ fn add_property(properties: &mut Properties, word: &str) -> Result<(), Phrase> {
     judge_is_there()
 }
 
-/// Without the code that judges nothing could ever be judged, and what is looked for would never be seen.
+/// Fails if the consistency checker is not available. Without it no history could be checked, and the search
+/// would never find what it looks for.
 fn judge_is_there() -> Result<(), Phrase> {
     if !crate::history::can_judge() {
         judge_is_ready().map_err(|why| why.said())?;
@@ -404,10 +412,10 @@ fn judge_is_there() -> Result<(), Phrase> {
     Ok(())
 }
 
-/// Reads a goal: as a line of the scenario would be read, or a number of leaders or candidates.
+/// Parses a goal: either what may follow `expect` in a scenario, or `leaders N` or `candidates N`.
 ///
 /// # Errors
-/// The expected and the actual input.
+/// Says what was expected and what was found.
 pub fn goal_of(goal: &str, scenario: &Scenario) -> Result<Goal, Phrase> {
     goal_in(goal, scenario)
 }
@@ -422,7 +430,7 @@ fn goal_in(goal: &str, scenario: &Scenario) -> Result<Goal, Phrase> {
         _ => {}
     }
     match steps_of(&format!("expect {goal}"), scenario)?.into_iter().next() {
-        // A state is what is so now, not how it came to be.
+        // A goal must describe a state, and a state does not record which rule the last action applied.
         Some(Step::Expect(Expectation::Rule(..))) => Err(phrase!(
             "expected what can be so in a state, found “{0}”, which is about the last action",
             goal

@@ -1,4 +1,4 @@
-//! The options of a search, from which a page makes its form.
+//! The available search options and their defaults, from which the web page builds its search form.
 
 use serde::Serialize;
 
@@ -7,28 +7,28 @@ use crate::explore::search::Strategy;
 use crate::model::budget::Budget;
 use crate::scenario::Scenario;
 
-/// The options of a search.
+/// The available options of a search, and their defaults.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct SearchOptions {
-    /// The kinds of event, and how many of each there are when nothing is said.
+    /// Each kind of event, with its count in the default budget.
     pub budget: Vec<(&'static str, u8)>,
-    /// The operations on offer when nothing is said.
+    /// The operations that clients may call by default.
     pub offers: Vec<String>,
-    /// The names of the timers that may be silent, in the order of the protocol's descriptor.
+    /// The names of the timers that can be kept from firing, in the order of the protocol's descriptor.
     pub timers: Vec<&'static str>,
-    /// The usual length of a wait, in milliseconds.
+    /// The default length of a wait, in milliseconds.
     pub wait_ms: u32,
-    /// The usual seed of random walks.
+    /// The default seed of random walks.
     pub seed: u64,
-    /// The most distinct states when nothing is said.
+    /// The default limit on distinct states.
     pub states: u64,
-    /// In which order states can be looked at; the first one is usual.
+    /// The names of the search strategies; the first is the default.
     pub searches: [&'static str; Strategy::WORDS.len()],
-    /// The properties that can be demanded of every state; the first one is usual.
+    /// The names of the properties that can be checked in every state; the first is the default.
     pub properties: Vec<&'static str>,
-    /// The reductions.
+    /// The names of the state-space reductions that can be switched off.
     pub reductions: &'static [&'static str],
 }
 
@@ -38,7 +38,8 @@ pub fn options(scenario: &Scenario) -> SearchOptions {
     SearchOptions {
         budget: Budget::words().zip(plan.budget.numbers()).collect(),
         searches: Strategy::WORDS.map(|(_, word)| word),
-        // The first stands for all that the protocol declares, which includes its liveness.
+        // The first choice, `invariants`, stands for everything that the protocol declares, so `liveness`
+        // needs no entry of its own.
         properties: Properties::words().filter(|word| *word != LIVENESS).collect(),
         offers: plan.offers.iter().map(ToString::to_string).collect(),
         timers: scenario.descriptor().timers.iter().map(|timer| timer.name).collect(),

@@ -1,4 +1,4 @@
-//! The plan of a search of a scenario's worlds: what may happen in it, and what it looks for.
+//! The plan of a search through a scenario's states: which events may happen, and what the search looks for.
 
 use language::Value;
 
@@ -13,61 +13,63 @@ use crate::protocol::tolerance::FaultKind;
 use crate::scenario::{Expectation, Scenario, expect};
 use crate::world::{Envelope, SplitWorld, Status, World};
 
-/// The most operations and other actions on offer: each is a bit of a state.
+/// The maximum number of client operations and other actions that a plan may allow. A search state has one
+/// bit for each, to record that it was used.
 pub const OFFERS_MAX: usize = 32;
-/// The usual length of a wait: longer than any usual timeout.
+/// The default length of a wait, in milliseconds. It is longer than any default timeout.
 pub const WAIT_MS: u32 = 1000;
 
-/// The events that may happen, and the aim.
+/// The settings of a search: which events may happen, and which goals or properties are checked.
 #[derive(Clone, Debug)]
 pub struct Plan {
-    /// The number of events of each kind.
+    /// The maximum number of events of each kind in a run.
     pub budget: Budget,
     /// The operations that clients may call, each once, at any node.
     pub offers: Vec<Operation>,
-    /// The other actions on offer, each once. Of a kind of event that stands here nothing else
-    /// happens; of other kinds everything may.
+    /// Specific actions that may each happen once in a run. If a kind of event appears here, no other event
+    /// of that kind happens; other kinds are not restricted.
     pub acts: Vec<ActionKind>,
-    /// A bit for each timer that never fires, by its place in the protocol's descriptor.
+    /// A bit for each timer that never fires, by its index in the protocol's descriptor.
     pub silent_timers: u64,
-    /// True if operations are asked of leading nodes alone.
+    /// True if clients send their requests only to leaders.
     pub asks_leaders: bool,
-    /// True if messages of an earlier period than their receiver's are lost.
+    /// True if stale messages are dropped: those from an earlier term, ballot or view than their receiver's.
     pub is_timely: bool,
     /// The length of a wait, in milliseconds; also how far a clock jumps.
     pub wait_ms: u32,
     /// The reductions in use.
     pub reductions: Reductions,
-    /// The goals, reached all at once; none where a violation is looked for.
+    /// The conditions that a goal state must meet all at once; empty if the search looks for a violation
+    /// instead.
     pub goal: Vec<Goal>,
-    /// The properties that must hold in every state where there is no goal.
+    /// The properties that must hold in every state. They are checked only if `goal` is empty.
     pub properties: Properties,
 }
 
-/// The reductions, which leave out what cannot matter; each can be switched off.
+/// The state-space reductions, which skip states and steps that cannot affect the result. Each can be
+/// switched off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reductions {
-    /// Messages that can never matter again are taken out.
+    /// Removes obsolete messages, which can never have an effect again.
     pub dead: bool,
     /// Leaves out steps that change nothing, except that their message is gone.
     pub idle: bool,
-    /// Of messages that are equal only one is delivered, of equal operations one is called.
+    /// Tries only one of several equal messages in flight, and only one of several equal operations.
     pub equal: bool,
-    /// A client calls its first operation only when those before it have: until then they are alike. Whom a
-    /// client that waits for nothing asked last is no part of a state.
+    /// Client symmetry: clients are interchangeable until their first operation, so they make their first
+    /// calls in order. Also, the node that an idle client last contacted is not part of the state.
     pub clients: bool,
-    /// A request arrives in the moment in which it is called: whatever happens between could have
-    /// happened before the call, and a later call demands more of its answer. A call and its arrival
-    /// count as one step.
+    /// Delivers a client's request in the same step as its call. Any event between the two could also have
+    /// happened before the call, and a later call only constrains the answer more.
     pub prompt: bool,
-    /// States that differ in who is who are one, where nodes are alike.
+    /// Node symmetry: states that differ only by a permutation of interchangeable nodes count as one.
     pub symmetry: bool,
-    /// States that differ in which value is which are one, where values are alike.
+    /// Value symmetry: states that differ only by a permutation of interchangeable values count as one.
     pub values: bool,
 }
 
 impl Reductions {
-    /// All of them.
+    /// All reductions switched on.
     pub const ALL: Self = Reductions {
         dead: true,
         idle: true,
@@ -77,7 +79,7 @@ impl Reductions {
         symmetry: true,
         values: true,
     };
-    /// None of them.
+    /// All reductions switched off.
     pub const NONE: Self = Reductions {
         dead: false,
         idle: false,
@@ -88,11 +90,11 @@ impl Reductions {
         values: false,
     };
 
-    /// Their names.
+    /// The names of the reductions, as the option `no` accepts them.
     pub const NAMES: [&'static str; 7] =
         ["obsolete", "idle", "equal", "clients", "prompt", "symmetry", "values"];
 
-    /// The switch of that name.
+    /// The flag of the reduction with this name; `None` for an unknown name.
     pub fn switch(&mut self, name: &str) -> Option<&mut bool> {
         match name {
             "obsolete" => Some(&mut self.dead),
@@ -107,30 +109,30 @@ impl Reductions {
     }
 }
 
-/// Part of a goal.
+/// One condition that a goal state must meet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Goal {
     /// An expectation, as in a scenario.
     Expect(Expectation),
-    /// That many running nodes lead at once.
+    /// At least this many running nodes are leaders at the same time.
     Leaders(u16),
-    /// That many running nodes try to lead at once.
+    /// At least this many running nodes are candidates for leadership at the same time.
     Candidates(u16),
 }
 
 impl Goal {
-    /// True if it is about messages in flight, rather than about what nodes and clients know.
+    /// True if the condition reads the messages in flight, rather than only the state of nodes and clients.
     pub(in crate::explore) fn needs_messages(&self) -> bool {
         matches!(self, Goal::Expect(Expectation::InFlight(..)))
     }
 
-    /// True if it is about what clients saw.
+    /// True if the condition reads the history of client operations.
     pub(in crate::explore) fn tells_of_history(&self) -> bool {
         use Expectation::{History, Reply};
         matches!(self, Goal::Expect(Reply(..) | History(..)))
     }
 
-    /// True if it is so in a world.
+    /// True if the condition holds in `world`.
     pub fn is_reached(&self, world: &World) -> bool {
         match self {
             Goal::Expect(expectation) => expect::check(world, expectation).is_ok(),
@@ -139,7 +141,7 @@ impl Goal {
         }
     }
 
-    /// The part of it that is reached in a world: more is nearer.
+    /// A score for how much of the condition `world` meets; a higher score is closer to the goal.
     pub(in crate::explore) fn progress(&self, world: &World) -> u32 {
         match self {
             Goal::Expect(expectation) => expect::check(world, expectation).is_ok().into(),
@@ -166,7 +168,7 @@ pub fn budgeted_event_of(kind: &ActionKind) -> Option<BudgetedEvent> {
     })
 }
 
-/// True if a node runs and leads.
+/// True if the node is up and in the role of a leader.
 pub fn leads(world: &World, node: NodeId) -> bool {
     world.status(node) == Status::Up && world.node_view(node).shape == Shape::Double
 }
@@ -178,24 +180,24 @@ fn count(world: &World, shape: Shape) -> u16 {
 }
 
 impl Plan {
-    /// True if only those actions of a kind may happen that are on offer.
+    /// True if `acts` lists an action of this kind, so that no unlisted event of the kind may happen.
     pub(in crate::explore) fn is_narrowed(&self, kind: BudgetedEvent) -> bool {
         self.acts.iter().any(|act| budgeted_event_of(act) == Some(kind))
     }
 
-    /// True if any message is left out of the worlds that it would be in flight in.
+    /// True if the search may discard messages in flight because they are obsolete or stale.
     pub(in crate::explore) fn loses_any(&self) -> bool {
         self.reductions.dead || self.is_timely
     }
 
-    /// True if a message that would be in flight in a world is left out of it.
+    /// True if the search discards this message in `world`, because it is obsolete or stale.
     pub(in crate::explore) fn loses(&self, world: &SplitWorld, envelope: &Envelope) -> bool {
         (self.reductions.dead && world.is_obsolete(envelope))
             || (self.is_timely && world.is_stale(envelope))
     }
 
-    /// True if what is looked for is about messages in flight, too, rather than only about what nodes and
-    /// clients know.
+    /// True if the goals or properties depend on the messages in flight, rather than only on the state of
+    /// nodes and clients.
     pub(in crate::explore) fn needs_messages(&self) -> bool {
         let of_goal = self.goal.iter().any(|goal| goal.needs_messages());
         of_goal
@@ -203,24 +205,25 @@ impl Plan {
             || (self.goal.is_empty() && self.properties.look_ahead())
     }
 
-    /// The plan without the reductions that would hide runs of it.
+    /// This plan with those reductions switched off that would hide relevant runs from `origin`.
     pub(in crate::explore) fn sound(mut self, origin: &World) -> Self {
         let config = origin.config();
         self.properties.reads_messages = config.declares(|it| it.reads_messages);
-        // A request that has arrived cannot be copied, or be overtaken by what its client does next.
+        // A request that is delivered at once could never be duplicated, or be overtaken by its client's next
+        // action.
         let of_requests = [BudgetedEvent::Duplicate, BudgetedEvent::Retry, BudgetedEvent::GiveUp];
         let may_lose = self.needs_messages() && self.budget.of(BudgetedEvent::Drop) > 0;
         if may_lose || of_requests.iter().any(|kind| self.budget.of(*kind) > 0) {
             self.reductions.prompt = false;
         }
-        // An obsolete message is still in flight.
+        // A goal or property that reads the messages in flight must also see the obsolete ones.
         self.reductions.dead &=
             !self.goal.iter().any(Goal::needs_messages) && !self.properties.reads_messages;
         // Whether a message is obsolete may depend on symbolic times.
         self.reductions.dead &= !config.declares(|it| it.reads_clock && it.has_obsolete);
         // Dropping a stale message would break its connection.
         self.is_timely &= !config.has_streams();
-        // Most source code has none, and asking takes time.
+        // Most user-defined protocols have no obsolete messages, and testing for them takes time.
         self.reductions.dead &= config.source().is_none_or(|it| {
             it.declarations.has_obsolete
                 || it.has_lies
@@ -262,7 +265,8 @@ impl Plan {
     }
 }
 
-/// The budget of a search that names none. For source code it has each kind of event that has a handler.
+/// The default budget of a scenario. For a user-defined protocol that declares no budget, it includes each
+/// kind of event that has a handler.
 pub(super) fn usual_budget(scenario: &Scenario) -> Budget {
     if scenario.config.module().is_some_and(|module| !module.is_raft()) {
         let has_commands = !scenario.descriptor().commands.is_empty();
@@ -277,7 +281,7 @@ pub(super) fn usual_budget(scenario: &Scenario) -> Budget {
         return declared;
     }
     let descriptor = scenario.descriptor();
-    // Forged messages multiply the states.
+    // Forged messages multiply the number of states, so a protocol that has them gets fewer other events.
     let (each, fault) = match scenario.config.has_lies() {
         true => (1, BudgetedEvent::Liar),
         false => (2, BudgetedEvent::Crash),
@@ -300,7 +304,8 @@ pub(super) fn usual_budget(scenario: &Scenario) -> Budget {
         .with(BudgetedEvent::Wait, count(design.reads_clock.into()))
 }
 
-/// The length of a wait that nobody names. It outlasts any span that source code could compare with `now()`.
+/// The default length of a wait, in milliseconds. It is longer than any duration that a user-defined protocol
+/// could compare with `now()`.
 pub(super) fn usual_wait_ms(scenario: &Scenario) -> u32 {
     let Some(design) = scenario.config.design().filter(|design| design.reads_clock) else {
         return WAIT_MS;
@@ -310,14 +315,15 @@ pub(super) fn usual_wait_ms(scenario: &Scenario) -> u32 {
     largest.saturating_add(1).clamp(WAIT_MS, crate::world::bounds::SPAN_MS_MAX)
 }
 
-/// An operation of a kind.
+/// An example operation of this kind, with `1` for an amount and `x` for every other argument.
 fn example(kind: &OperationKind) -> Option<Operation> {
     let parts = kind.parts.iter().map(|part| if *part == "amount" { "1" } else { "x" });
     let words: Vec<&str> = std::iter::once(kind.name).chain(parts).collect();
     Operation::parse(&words).ok()
 }
 
-/// The usual operations that a protocol has; for source code, also one for each other handler.
+/// The default operations that the protocol supports. A user-defined protocol also gets one operation of each
+/// other kind that it has a handler for.
 fn covering_offers(descriptor: &Descriptor) -> Vec<Operation> {
     let mut offers = usual_offers(descriptor);
     offers.retain(|offer| descriptor.operations.contains(&offer.kind()));
@@ -326,7 +332,7 @@ fn covering_offers(descriptor: &Descriptor) -> Vec<Operation> {
             continue;
         }
         offers.extend(match example(kind) {
-            // It can succeed after the usual write.
+            // Expect the value that the default `put` writes, so that the compare-and-set can succeed.
             Some(Operation::Cas { key, .. }) => {
                 Some(Operation::Cas { key, expected: "1".into(), value: "3".into() })
             }
@@ -336,8 +342,9 @@ fn covering_offers(descriptor: &Descriptor) -> Vec<Operation> {
     offers
 }
 
-/// Two writes of one key and two reads, two proposals, or two payments; of other operations each twice, since
-/// two clients may want the same.
+/// The default client operations: three proposals, or two payments with a write and a read, or two writes and
+/// two reads of one key. Any other protocol gets each of its operations twice, since two clients may make the
+/// same request.
 fn usual_offers(descriptor: &Descriptor) -> Vec<Operation> {
     let text = |text: &str| Text::from(text);
     let put = |key: &str, value: &str| Operation::Put { key: text(key), value: text(value) };

@@ -1,12 +1,12 @@
-//! The properties that must hold in every state: the protocol's invariants, a consistency model of what
-//! clients saw, and what becomes of it once nothing surprising happens any more.
+//! The properties that must hold in every state: the protocol's invariants, consistency models of the client
+//! history, and liveness once faults have stopped.
 //!
-//! **A model** speaks of histories, on which nothing that can happen depends; so states leave the history
-//! out, unless a model is looked for. Then it is part of them, as far as a model can tell: what each
-//! client asked and was told, and what had returned before what was called, but not when. It is judged
-//! when it is new, once for all states that share it.
+//! **A consistency model** constrains the client history. No transition depends on the history, so states
+//! omit it unless a model is checked. Then a state includes as much of it as a model can distinguish: each
+//! client's requests and responses, and which operations returned before which others were called, but no
+//! times. Each distinct history is checked once, for all states that share it.
 //!
-//! **What becomes of a state**: see [`super::liveness`].
+//! **Liveness**: see [`super::liveness`].
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
@@ -20,7 +20,7 @@ use consistency::{MODELS, Model, Verdict};
 use stdx::stable_hash::hash_reading;
 use stdx::{Phrase, compact_sort};
 
-/// A set of properties; a bit for each consistency model.
+/// A set of properties to check, with a bit for each consistency model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Properties {
     /// The protocol's invariants.
@@ -38,21 +38,21 @@ pub struct Properties {
     models: u32,
 }
 
-/// The word for all invariants of the protocol.
+/// The property name that selects all invariants of the protocol.
 const INVARIANTS: &str = "invariants";
-/// The word for liveness once all is repaired, and its name as a property.
+/// The name of the property that every client is answered once all faults are repaired.
 pub const ANSWERED: &str = "answered";
-/// The word for liveness while nothing is repaired.
+/// The name of the property that every client is answered even if no fault is repaired.
 pub const UNREPAIRED: &str = "answered-unrepaired";
-/// The word for replicas that come to agree.
+/// The name of the property that replicas eventually hold the same data.
 pub const CONVERGED: &str = "converged";
-/// The word for the `eventually_` functions of source code.
+/// The property name that selects the `eventually_` functions of a user-defined protocol.
 pub const LIVENESS: &str = "liveness";
 
 impl Properties {
     /// The protocol's invariants alone.
     pub const USUAL: Self = Properties { invariants: true, ..Self::NONE };
-    /// Nothing.
+    /// The empty set of properties.
     pub const NONE: Self = Properties {
         invariants: false,
         answered: false,
@@ -65,12 +65,14 @@ impl Properties {
 
     /// All that a protocol declares: its invariants and, in source code, `eventually_` and `promises`.
     pub(in crate::explore) fn declared(config: &Config) -> Self {
-        // As for the built-in Raft, `reads-are-current` stands for the check of histories.
+        // As in the built-in Raft, the invariant `reads-are-current` replaces the consistency check of
+        // histories.
         let is_raft = config.module().is_some_and(|module| module.is_raft());
         let Some(source) = config.user_code().filter(|_| !is_raft) else { return Self::USUAL };
         let declared = Properties { liveness: source.declarations.has_liveness, ..Self::USUAL };
         match source.promised() {
-            // These speak of the end of a run, and replicas may differ in its middle.
+            // These models only constrain the end of a run, and replicas may differ before that, so check
+            // convergence instead.
             Some(Model::Eventual | Model::StrongEventual) => {
                 Properties { converged: true, ..declared }
             }
@@ -79,13 +81,13 @@ impl Properties {
         }
     }
 
-    /// Those that are judged in a state, or on one schedule from it. The liveness of a design is left to the
-    /// search for fair cycles.
+    /// The subset that is checked in a single state, or by simulating one schedule from it. It omits the
+    /// liveness of a user-defined model, which is left to the search for fair cycles.
     pub(in crate::explore) fn scheduled(self, config: &Config) -> Self {
         Properties { liveness: self.liveness && !config.is_design(), ..self }
     }
 
-    /// These and the others.
+    /// The union of this set of properties and `others`.
     pub(in crate::explore) fn union(mut self, others: Self) -> Self {
         for word in others.names() {
             self.add(word);
@@ -93,25 +95,25 @@ impl Properties {
         self
     }
 
-    /// The words of these properties.
+    /// The names of the properties in this set.
     pub fn names(self) -> impl Iterator<Item = &'static str> {
         Self::words().filter(move |word| self.contains(word))
     }
 
-    /// True if the property of this word is among them.
+    /// True if the set contains the property with this name.
     pub(in crate::explore) fn contains(self, word: &str) -> bool {
         let mut more = self;
         more.add(word) && more == self
     }
 
-    /// All words.
+    /// The names of all properties that can be checked.
     pub fn words() -> impl Iterator<Item = &'static str> {
         [INVARIANTS, ANSWERED, UNREPAIRED, CONVERGED, LIVENESS]
             .into_iter()
             .chain(MODELS.iter().map(|info| info.id))
     }
 
-    /// Adds the property of this word; false where there is none.
+    /// Adds the property with this name. Returns false if the name is unknown.
     pub fn add(&mut self, word: &str) -> bool {
         match (word, Model::of_id(word)) {
             (INVARIANTS, _) => self.invariants = true,
@@ -125,12 +127,12 @@ impl Properties {
         true
     }
 
-    /// True if a consistency model is among them.
+    /// True if the set contains a consistency model.
     pub fn has_models(&self) -> bool {
         self.models != 0
     }
 
-    /// True if it matters what becomes of a state later.
+    /// True if the set contains a liveness property, whose check has to look at what follows a state.
     pub(in crate::explore) fn look_ahead(&self) -> bool {
         self.answered || self.unrepaired || self.converged || self.liveness
     }
@@ -143,7 +145,7 @@ impl Properties {
     }
 }
 
-/// The histories judged so far.
+/// A cache of the consistency verdicts on the client histories checked so far.
 #[derive(Default)]
 pub(in crate::explore) struct Judged {
     verdicts: Mutex<BTreeMap<u64, Judgement>>,
@@ -153,12 +155,13 @@ pub(in crate::explore) struct Judged {
 enum Judgement {
     Holds,
     Violated(Finding),
-    /// Why it could not be said.
+    /// The check was inconclusive, for this reason.
     Open(Phrase),
 }
 
 impl Judged {
-    /// The model that what clients saw violates, among those looked for.
+    /// The violation, if the world's client history violates a consistency model in `properties`. The history
+    /// is only checked if an operation has returned after step `since`.
     pub fn finding(&self, world: &World, properties: Properties, since: u64) -> Option<Finding> {
         let records = world.history().records();
         let is_asked = properties.has_models();
@@ -174,7 +177,7 @@ impl Judged {
         }
     }
 
-    /// The hash of each history judged, with the reason if it stayed undecided.
+    /// The hash of each checked history, with the reason if it stayed undecided.
     pub fn histories(&self) -> Vec<(u64, Option<Phrase>)> {
         let verdicts = self.verdicts.lock().unwrap_or_else(PoisonError::into_inner);
         let histories = verdicts.iter().map(|(hash, judgement)| match judgement {
@@ -184,7 +187,8 @@ impl Judged {
         histories.collect()
     }
 
-    /// The number of histories judged, the number of those that stayed undecided, and one reason.
+    /// The number of checked histories, the number of those that stayed undecided, and the reason for one of
+    /// the latter.
     pub fn counts(&self) -> (u64, u64, Option<Phrase>) {
         let verdicts = self.verdicts.lock().unwrap_or_else(PoisonError::into_inner);
         let reasons = verdicts.values().filter_map(|judgement| match judgement {
@@ -223,13 +227,14 @@ fn returned_after(record: &OperationRecord, since: u64) -> bool {
     record.completion.as_ref().is_some_and(|end| end.return_step > since)
 }
 
-/// A hash of what clients saw since a step, as far as a consistency model can tell two histories apart,
-/// with each of these texts taken for the one beside it.
+/// A hash of the client operations that are pending or returned after step `since`, covering only what a
+/// consistency model can distinguish. The first value of each pair in `texts` is hashed as if it were the
+/// second.
 pub(in crate::explore) fn history_sum(world: &World, since: u64, texts: &[(Text, Text)]) -> u64 {
     let mut records: Vec<&OperationRecord> = (world.history().records().iter())
         .filter(|record| record.completion.is_none() || returned_after(record, since))
         .collect();
-    // Stable: a client's operations stay in their order.
+    // The sort is stable, so each client's operations stay in order.
     compact_sort::by_number(&mut records, |record| u64::from(record.client.0));
     let before = |call_step: u64| -> Vec<usize> {
         let returned = |record: &OperationRecord| {

@@ -1,4 +1,5 @@
-//! The bounds that cut off runs of a search, as caveats. The line of the verdict repeats them.
+//! Builds the caveats that name the bounds which cut off runs of a search. The verdict line of the output
+//! repeats them.
 
 use stdx::conclusion::BOUND;
 use stdx::{Phrase, phrase};
@@ -11,7 +12,7 @@ use crate::model::caveat::Caveat;
 use crate::model::cutoff::Cutoff;
 use crate::world::bounds::SPAN_MS_MAX;
 
-/// The kind of caveat for a default bound that no wider search could replace.
+/// The kind of caveat for a default bound that cut off runs, if the search without that bound gave no proof.
 pub(super) const DEFAULT_BUDGET: &str = "default-budget";
 
 pub(super) fn caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
@@ -63,7 +64,7 @@ pub(super) fn longest_jump(worlds: &Worlds) -> Option<Phrase> {
 fn offers(worlds: &Worlds, evidence: &Evidence) -> Option<Caveat> {
     let is_default = worlds.has_default_offers();
     let is_covered = is_default && evidence.cycles.widened == Some(Verdict::Holds);
-    // A default number of operations is named with the other defaults.
+    // If the number of operations is a default too, the caveat on default bounds already names it.
     let is_named = is_default
         && evidence.lacks_widening()
         && worlds.defaults.budget.of(BudgetedEvent::Operation) > 0;
@@ -83,7 +84,7 @@ fn offers(worlds: &Worlds, evidence: &Evidence) -> Option<Caveat> {
     })
 }
 
-/// The declared bounds that cut off a run, as they are written.
+/// The user's own bounds that cut off a run, each in the syntax in which it is declared.
 fn declared(worlds: &Worlds, evidence: &Evidence) -> Vec<String> {
     let (plan, cutoffs) = (worlds.plan(), evidence.cutoffs());
     let kinds = BudgetedEvent::all().filter(|kind| worlds.defaults.budget.of(*kind) == 0);
@@ -104,8 +105,8 @@ fn declared(worlds: &Worlds, evidence: &Evidence) -> Vec<String> {
     all
 }
 
-/// Of these kinds of event, those that the budget has refused, each with its number. A fault that the budget
-/// lacks is no part of the model, and the report lists it as not tried.
+/// Those of `kinds` for which some run ran out of budget, each formatted as `name=count`. A fault with a
+/// budget of zero is omitted: it is not part of the model, and the report lists it as not tried.
 fn refused(
     worlds: &Worlds,
     evidence: &Evidence,
@@ -120,7 +121,8 @@ fn refused(
     kinds.map(|kind| format!("{}={}", kind.name(), number(&kind))).collect()
 }
 
-/// The caveats for the default bounds that cut off a run, and for those that a wider search replaced.
+/// The caveats for the default bounds that cut off a run, and for those that a later search lifted
+/// successfully.
 fn defaults(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     let widened: Vec<BudgetedEvent> = worlds.defaults.widened().collect();
     let verdict = evidence.cycles.widened.as_ref();
@@ -151,7 +153,8 @@ fn defaults(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     caveats
 }
 
-/// The sentence on the default that hid a run from the first search.
+/// A note that names the default operations or default budget which kept the main search from finding the run
+/// with these actions.
 pub(super) fn exceeded_default(worlds: &Worlds, actions: &[Action]) -> Option<Phrase> {
     let (offers, budget) = (&worlds.plan().offers, worlds.defaults.budget);
     let calls = actions.iter().filter_map(|action| match &action.kind {

@@ -19,7 +19,8 @@ use stdx::{Phrase, Say, phrase};
 /// The kind of caveat, and the verdict, for a `sometimes_` function that was never true.
 pub(super) const UNREACHED: &str = "unreached";
 
-/// The limits of a search that has found nothing, given the evidence of all its workers.
+/// The caveats of a search that has found nothing: what it assumed or did not check. `evidence` is merged
+/// from all its workers.
 pub fn search_caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     let (origin, plan) = (worlds.origin(), worlds.plan());
     let mut caveats = unchecked(worlds);
@@ -39,7 +40,7 @@ pub fn search_caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     ));
     caveats.extend(known_violation(worlds).filter(|_| plan.goal.is_empty()));
     if let [Goal::Leaders(1) | Goal::Expect(Expectation::Leader(Some(_)))] = plan.goal[..] {
-        // That no node can win is the answer to this search.
+        // The search asks whether a leader can be elected, so “no election” is its answer, not a caveat.
         caveats.retain(|caveat| caveat.kind != "no-election");
     }
     if origin.step() > 0 && !evidence.has_transition {
@@ -60,7 +61,8 @@ pub fn search_caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     caveats
 }
 
-/// The gap if the default budget is too small for what is known to go wrong without a rule.
+/// A caveat that makes the verdict inconclusive if the search used the default budget, and a switched-off
+/// rule has a known counterexample that the search did not find.
 fn known_violation(worlds: &Worlds) -> Option<Caveat> {
     let (origin, plan) = (worlds.origin(), worlds.plan());
     let (descriptor, off) = (origin.descriptor(), origin.rules_off_anywhere());
@@ -80,7 +82,7 @@ fn known_violation(worlds: &Worlds) -> Option<Caveat> {
     })
 }
 
-/// The properties that were declared or asked for, and not looked at.
+/// Caveats for the properties that were declared or requested but not checked.
 fn unchecked(worlds: &Worlds) -> Vec<Caveat> {
     let (origin, plan, mut caveats) = (worlds.origin(), worlds.plan(), Vec::new());
     let name = |invariant: u8| origin.descriptor().invariants[usize::from(invariant)].id;
@@ -106,7 +108,8 @@ fn unchecked(worlds: &Worlds) -> Vec<Caveat> {
     caveats
 }
 
-/// The properties that no state could have violated.
+/// Caveats for properties that held only vacuously, because no state could have violated them, and for
+/// histories whose consistency check stayed undecided.
 fn without_evidence(origin: &World, properties: Properties, evidence: &Evidence) -> Vec<Caveat> {
     let source = origin.config().source();
     let has_liveness = source.is_some_and(|source| source.declarations.has_liveness);
@@ -142,7 +145,8 @@ fn untested_asserts(origin: &World, evidence: &Evidence) -> Option<Caveat> {
     (!lines.is_empty()).then(|| Caveat::gap("assertions", text()))
 }
 
-/// Without requests, only elections and views are left to test. A built-in protocol may have neither.
+/// The caveat for a search in which no client sent a request, so that only elections and view changes were
+/// tested. It makes the verdict inconclusive for a built-in protocol that has neither.
 fn without_requests(origin: &World, evidence: &Evidence) -> Option<Caveat> {
     let (descriptor, config) = (origin.descriptor(), origin.config());
     if descriptor.operations.is_empty()
@@ -151,7 +155,7 @@ fn without_requests(origin: &World, evidence: &Evidence) -> Option<Caveat> {
     {
         return None;
     }
-    // These periods number the leaders.
+    // A protocol that counts terms, ballots, views or epochs has leader changes that can be tested.
     let has_leaders = ["term", "ballot", "view", "epoch"].contains(&descriptor.period);
     let text =
         "No client sent a request, so the properties of the data were not tested.".to_owned();
@@ -159,9 +163,10 @@ fn without_requests(origin: &World, evidence: &Evidence) -> Option<Caveat> {
     Some(Caveat { kind: "no-requests", text: text.into(), inconclusive })
 }
 
-/// The faults of the budget that were possible in no state.
+/// The caveat for faults that the budget allows but that were possible in no state.
 fn missing_faults(origin: &World, plan: &Plan, evidence: &Evidence) -> Option<Caveat> {
-    // For actions, `retries` only bounds the copies of a message.
+    // In a model with `action_` functions, `retries` only bounds the copies of a message, so it need not be
+    // spent.
     let has_actions = origin.config().design().is_some_and(|design| design.actions > 0);
     let missing: Vec<&str> = BudgetedEvent::all()
         .filter(|kind| kind.is_fault() && !(has_actions && *kind == BudgetedEvent::Retry))
@@ -180,11 +185,12 @@ fn missing_faults(origin: &World, plan: &Plan, evidence: &Evidence) -> Option<Ca
     Some(Caveat::gap("missing-fault", text))
 }
 
-/// The allowed operations and actions that were possible in no state.
+/// The caveat for allowed operations and actions that were possible in no state. `happened` has a bit for
+/// each one that some run used.
 fn idle_offers(origin: &World, plan: &Plan, happened: u32) -> Option<Caveat> {
     let act = |kind: &ActionKind| text::print_step(origin.descriptor(), &Step::Act(kind.clone()));
     let all = plan.offers.iter().map(Say::said).chain(plan.acts.iter().map(act));
-    // The default operations are on offer even where the budget has none.
+    // Skip the default operations, since the plan lists them even if the budget allows no operation.
     let first = if plan.has_usual_offers(origin.descriptor()) { plan.offers.len() } else { 0 };
     let idle = all.enumerate().skip(first).filter(|(place, _)| happened >> place & 1 == 0);
     let idle: Vec<Phrase> = idle.map(|(_, line)| line).collect();
@@ -196,7 +202,7 @@ fn idle_offers(origin: &World, plan: &Plan, happened: u32) -> Option<Caveat> {
     (!idle.is_empty()).then(|| Caveat { kind: "allowed", text: text(), inconclusive })
 }
 
-/// The `sometimes_` functions that were never true.
+/// A caveat for each `sometimes_` function that was never true.
 fn unreached(origin: &World, evidence: &Evidence) -> Vec<Caveat> {
     let all = origin.config().design().into_iter().flat_map(|design| &design.sometimes);
     let caveat = |property: &language::Handler| {
@@ -214,7 +220,8 @@ fn unreached(origin: &World, evidence: &Evidence) -> Vec<Caveat> {
     all.filter(|property| !evidence.reached.contains(&property.line)).map(caveat).collect()
 }
 
-/// A constraint that fails is false, and so would cut off runs that the user wanted.
+/// The caveat for a state constraint whose function raised an error. That counts as false, and so may cut off
+/// runs that the user wanted.
 fn failed_constraint(origin: &World, evidence: &Evidence) -> Option<Caveat> {
     let constraint = origin.config().constraint()?;
     let (_, why) = evidence.failures.iter().find(|(line, _)| *line == constraint.line)?;
@@ -222,7 +229,8 @@ fn failed_constraint(origin: &World, evidence: &Evidence) -> Option<Caveat> {
     Some(Caveat::gap("constraint", text))
 }
 
-/// Where the search took a finite part of infinitely many, or of too many, possibilities.
+/// Caveats for the cases in which the search tried only a finite sample of infinitely many, or too many,
+/// possibilities.
 fn abstractions(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat> {
     let mut caveats = Vec::new();
     caveats.extend(origin.config().module().map(|_| evidence.digests.caveat()));
@@ -253,7 +261,7 @@ fn abstractions(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat>
     caveats
 }
 
-/// The times that were left out, if the nodes read the clock.
+/// Caveats for the points in time that the search did not try, if the protocol reads the clock.
 fn clock(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat> {
     let config = origin.config();
     if !config.declares(|it| it.reads_clock) {
@@ -298,7 +306,7 @@ pub(super) fn cluster_size(origin: &World) -> Phrase {
     phrase!("One cluster was searched (nodes: {0}, clients: {1}).", config.nodes, clients)
 }
 
-/// The kinds of event that the budget lacks, and that could have happened.
+/// The names of the kinds of event that apply to the protocol but have a budget of zero.
 pub(super) fn absent_kinds(origin: &World, plan: &Plan) -> Vec<&'static str> {
     let (descriptor, config) = (origin.descriptor(), origin.config());
     let applies = |word: &&str| match (config.design().filter(|design| design.is_declared), *word) {
@@ -321,7 +329,8 @@ pub(super) fn absent_in_words(absent: &[&str]) -> Option<Phrase> {
     (!names.is_empty()).then(|| phrase!("The budget has no {0}.", names.join(", ")))
 }
 
-/// The bounds of the model that was searched.
+/// Notes on what the search assumed: the cluster size, the kinds of event without budget, and that the
+/// `obsolete_` functions can be trusted.
 fn assumptions(origin: &World, plan: &Plan) -> Vec<Caveat> {
     let config = origin.config();
     let mut caveats = vec![Caveat::note("cluster", cluster_size(origin))];
@@ -336,7 +345,7 @@ fn assumptions(origin: &World, plan: &Plan) -> Vec<Caveat> {
     caveats
 }
 
-/// The reasons why a counterexample to source code may be a false alarm.
+/// The reasons why a counterexample to a user-defined protocol may be a false alarm.
 pub fn run_caveats(worlds: &Worlds, run: &FoundRun) -> Vec<Caveat> {
     let (mut world, mut caveats) = (worlds.origin().clone(), Vec::new());
     let Some(program) = worlds.origin().config().code().map(|code| code.program()) else {
@@ -422,7 +431,7 @@ fn overtaken_timer(
         world.timers(node).iter().find(|info| info.timer == timer).map_or(0, |info| info.span_ms)
     };
     let name = |timer: TimerId| world.descriptor().timers[usize::from(timer.0)].name;
-    // Timers of one name differ by chance alone.
+    // Timers with the same name differ in duration only by random variation, so they may overtake each other.
     let is_overtaken =
         |other: &&(NodeId, TimerId)| other.1 != fired.1 && span_ms(**other) < span_ms(fired);
     let other = *started.iter().take_while(|other| **other != fired).find(is_overtaken)?;

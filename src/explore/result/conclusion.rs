@@ -1,4 +1,5 @@
-//! The conclusion of a search. The command line, the page, the grader and `api` all get theirs here.
+//! Derives the overall conclusion of a search. The command line, the web page, the grader and `api` all use
+//! this module for it.
 
 use stdx::conclusion::{Conclusion, Findings, INTERRUPTED, LIMIT};
 use stdx::{Phrase, phrase};
@@ -8,7 +9,7 @@ use super::report::SearchReport;
 use crate::explore::search::{Finding, Progress};
 use crate::model::caveat::Caveat;
 
-/// The kind of reason for a run that reaches the goal of a search.
+/// The reason code of a conclusion about whether a run reaches the goal of a search.
 const GOAL: &str = "goal";
 const FULL_SCOPE: &str = "No run within the budget violates a property.";
 
@@ -24,7 +25,8 @@ pub struct SearchFacts {
 }
 
 impl SearchFacts {
-    /// The facts of a search that has visited so many distinct states. A specification has no report.
+    /// Collects the facts about a search that has visited `states` distinct states. `report` is `None` for
+    /// the search of a specification model.
     pub fn new(
         progress: Progress,
         states: u64,
@@ -50,7 +52,8 @@ impl SearchFacts {
         SearchFacts::new(progress, view.distinct, finding, search.report(), search.caveats())
     }
 
-    /// Names the limit or interruption that ended the search, in the caller's terms.
+    /// Records the limit or interruption with which the caller ended the search early, as a reason code and a
+    /// message.
     #[must_use]
     pub fn cut_short(self, cut: Option<(&'static str, Phrase)>) -> Self {
         SearchFacts { cut, ..self }
@@ -92,7 +95,8 @@ impl SearchFacts {
         findings.evidence(self.states, self.with_completeness(self.scope())).conclude()
     }
 
-    /// Whether some run reaches the goal, as a task demands.
+    /// The conclusion for a task that requires the goal to be reachable: it passes if some run reaches the
+    /// goal.
     pub(crate) fn reachability(&self) -> Conclusion {
         match self.progress {
             Progress::Found => Findings::default()
@@ -103,7 +107,8 @@ impl SearchFacts {
         }
     }
 
-    /// The summary of a pass. It says if no bound cut off a run; otherwise the omissions name the bounds.
+    /// Completes the summary of a passing verdict: appends “No bound cut off a run” if that is true.
+    /// Otherwise the caveats name the bounds.
     pub(crate) fn with_completeness(&self, summary: &str) -> Phrase {
         let has_all_runs = self.report.as_ref().is_some_and(|report| {
             !report.is_sampled && report.properties.iter().all(|it| it.verdict != "undecided")
@@ -125,7 +130,7 @@ impl SearchFacts {
         findings
     }
 
-    /// The claim of a pass, if that is less than usual.
+    /// The statement that a passing verdict supports, if it differs from the usual `FULL_SCOPE`.
     pub(crate) fn narrower_scope(&self) -> Option<&'static str> {
         Some(self.scope()).filter(|scope| *scope != FULL_SCOPE)
     }

@@ -1,5 +1,5 @@
-//! A run that a search found, as a scenario: an ordinary list of actions on a timeline, with what
-//! was found expected at its end.
+//! Converts a run that a search found into a scenario: an ordinary list of actions on a timeline, followed by
+//! `expect` steps that assert the finding.
 
 use serde::Serialize;
 use stdx::{Phrase, Say};
@@ -16,60 +16,60 @@ use crate::timeline::{BranchId, Moment, Timeline};
 use crate::world::repair::{PROGRESS_MS, repairs};
 use consistency::Model;
 
-/// A run to what was found.
+/// A run that ends in a violation or in a goal state.
 #[derive(Clone, Debug)]
 pub struct FoundRun {
-    /// Its actions, from where the search began.
+    /// The actions of the run, starting from the state in which the search began.
     pub actions: Vec<Action>,
-    /// The finding that they lead to.
+    /// The violation or goal that the actions lead to.
     pub finding: Finding,
-    /// The goals that are reached in the end, where it is they that were looked for.
+    /// The goals that the run reaches at its end; empty unless the search looked for goals.
     pub goal: Vec<Goal>,
 }
 
 impl FoundRun {
-    /// The place of the action `loop`, if the rest of the run repeats for ever.
+    /// The index of the `loop` action, if the rest of the run repeats for ever.
     pub fn loop_start(&self) -> Option<usize> {
         self.actions.iter().position(|action| action.kind == ActionKind::Loop)
     }
 }
 
-/// A run in every form that people and programs read.
+/// A found run in all its output formats: as a scenario, as text, as a link and as a list of actions.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Counterexample {
-    /// The run as a scenario that expects what was found.
+    /// The run as a scenario whose final steps assert the finding.
     #[serde(skip)]
     pub scenario: Scenario,
-    /// Its text.
+    /// The text of the scenario.
     pub text: String,
-    /// Its link.
+    /// The scenario, encoded as a shareable link.
     pub link: String,
-    /// Its actions, each as a line of the scenario.
+    /// The actions of the run, each as a line of the scenario.
     #[cfg_attr(feature = "typescript", ts(as = "Vec<stdx::Untranslated>"))]
     pub lines: Vec<Phrase>,
 }
 
-/// The words under which a run is sent to others.
+/// The title and closing note with which a run is shared.
 #[derive(Clone, Debug)]
 pub struct Caption {
-    /// The language of both.
+    /// The language of the title and the note.
     pub language: Language,
-    /// The title of a scenario that has none: what the run shows.
+    /// A title that says what the run shows. It is used only if the scenario has none.
     pub title: String,
     /// A note at the end of the run: why it is worth seeing.
     pub note: String,
 }
 
-/// Tells a run that begins where the scenario's own steps end.
+/// Converts a found run into a counterexample. The run begins where the scenario's own steps end.
 ///
 /// # Errors
-/// An action that the timeline refuses: the search and the timeline disagree, a bug.
+/// Fails if the timeline refuses an action. Then the search and the timeline disagree, which is a bug.
 pub fn counterexample_of(scenario: &Scenario, run: &FoundRun) -> Result<Counterexample, Phrase> {
     captioned_counterexample_of(scenario, run, None)
 }
 
-/// Tells a run as [`counterexample_of`] does, under a caption.
+/// As [`counterexample_of`], but also adds the caption's title and note to the scenario.
 ///
 /// # Errors
 /// As [`counterexample_of`].
@@ -92,7 +92,8 @@ pub fn captioned_counterexample_of(
     if scenario.blocks.are_of_cell() {
         told.blocks = scenario.blocks.clone();
     }
-    // Before these, the cluster is as the seed would have started it.
+    // Open the scenario after the initial choices: before them, the cluster is in the state that the seed
+    // would have chosen.
     let is_initial = |it: &&Action| matches!(it.kind, ActionKind::ChooseAtStart { .. });
     told.open_at = actions.iter().take_while(is_initial).count() as _;
     let lines = (told.steps.iter().skip(own_steps)).map(|step| scenario.step_text(step)).collect();
@@ -106,8 +107,8 @@ pub fn captioned_counterexample_of(
         }
     }
     if let Finding::Violation { .. } = finding {
-        // One action can break several invariants at once, and all are expected.
-        // Those of the initial state are findings too.
+        // One action can violate several invariants at once, so assert all of them. Violations in the initial
+        // state count as findings too.
         let origin = timeline.world_at(end.branch, begun);
         let before = if begun == 0 { 0 } else { origin.violations().len() };
         let after = timeline.world_at(end.branch, end.index);
@@ -115,7 +116,7 @@ pub fn captioned_counterexample_of(
         let expected = |place| Step::Expect(Expectation::Invariant(place, true));
         told.steps.extend(broken.map(|violation| expected(violation.invariant)));
     }
-    // A scenario cannot expect a number of leaders or candidates.
+    // Scenarios have no `expect` step for a number of leaders or candidates.
     told.steps.extend(goal.iter().filter_map(|goal| match goal {
         Goal::Expect(expectation) => Some(Step::Expect(expectation.clone())),
         Goal::Leaders(_) | Goal::Candidates(_) => None,
@@ -129,7 +130,8 @@ pub fn captioned_counterexample_of(
         }
         Finding::Goal => {}
     }
-    // The steps may unfold to more than was found.
+    // The scenario's steps may expand to more actions than the found run has, so replay them to record the
+    // run for the link.
     let recorded = Timeline::open(told.clone())
         .ok()
         .map(|told| told.record(Moment { branch: BranchId(0), index: told.length(BranchId(0)) }));
@@ -137,8 +139,8 @@ pub fn captioned_counterexample_of(
     Ok(Counterexample { text: text::print(&told), link, lines, scenario: told })
 }
 
-/// A reason as a note. Of that for a loop the first clause is enough: the page and the transcript show the
-/// failing property by themselves.
+/// Shortens the explanation of a violation to a one-line scenario note. For a run with a loop, only the
+/// clause before the colon is kept, since the web page and the transcript show the failing property anyway.
 fn note_of(run: &FoundRun, why: &str) -> String {
     let is_end =
         |(_, letter): &(usize, char)| run.loop_start().is_some() && [':', '：'].contains(letter);
@@ -149,7 +151,8 @@ fn note_of(run: &FoundRun, why: &str) -> String {
     }
 }
 
-/// As many of the words as a line of a scenario can hold.
+/// Joins the words of a text with single spaces, and truncates it to the length that a scenario line can
+/// hold.
 fn one_line(words: &str) -> String {
     let mut line = String::new();
     for word in words.split_whitespace() {
@@ -164,8 +167,9 @@ fn one_line(words: &str) -> String {
     line
 }
 
-/// The steps that show a violation that no invariant tells of, at the end of the run to it: the model that
-/// the history not, or what becomes of it later: who is not answered, or whose data differ.
+/// The scenario steps to append to a run to demonstrate a violation of a property that is not an invariant.
+/// For a consistency model, they assert that the history violates it. For liveness, they let the cluster run
+/// on, and assert which clients are unanswered or which replicas differ.
 fn afterwards(timeline: &Timeline, end: Moment, property: &str, has_note: bool) -> Vec<Step> {
     if let Some(model) = Model::of_id(property) {
         return vec![Step::Expect(Expectation::History(model, false))];
@@ -182,7 +186,7 @@ fn afterwards(timeline: &Timeline, end: Moment, property: &str, has_note: bool) 
     let broken = after.violations().iter().skip(world.violations().len());
     steps.extend(broken.map(|it| Step::Expect(Expectation::Invariant(it.invariant, true))));
     if [CONVERGED, LIVENESS].contains(&property) {
-        // A scenario cannot expect an `eventually_` function.
+        // Scenarios have no `expect` step for an `eventually_` function, so add a note instead.
         let awaited = after.awaited().filter(|_| !has_note);
         steps.extend(awaited.map(|why| Step::Note(Language::En, one_line(why.as_str()))));
         let found = difference(&after).filter(|_| property == CONVERGED);
@@ -195,15 +199,16 @@ fn afterwards(timeline: &Timeline, end: Moment, property: &str, has_note: bool) 
     steps
 }
 
-/// Gives source code with operations a second client: a conflict takes two, and it begins with one.
+/// Ensures that a user-defined protocol with client operations has at least two clients. It starts with one,
+/// but a conflict needs two.
 pub fn add_second_client(scenario: &mut Scenario) {
     if scenario.config.definition.is_some() && !scenario.descriptor().operations.is_empty() {
         scenario.config.clients = scenario.config.clients.max(2);
     }
 }
 
-/// A scenario as a search takes it: nothing happens by itself, and chance neither loses nor copies
-/// messages, because the search does.
+/// Prepares a scenario for a search. If it has no steps, scheduling becomes manual and the network stops
+/// losing and duplicating messages at random, because the search makes those choices.
 pub fn searchable(scenario: &Scenario) -> Scenario {
     let mut scenario = scenario.clone();
     scenario.open_at = 0;

@@ -1,11 +1,12 @@
-//! An exploration as whoever watches it needs it: advanced in slices, looked at between two of them, and
-//! asked for its run when something was found.
+//! The interface through which callers drive a search: advance it by some states, read its progress in
+//! between, and fetch the run once something is found.
 //!
-//! It goes on from where its scenario's own steps end, so "from this moment on" is the scenario up to
-//! that moment ([`crate::timeline::Timeline::export`]). What is found is that scenario with the actions
-//! found behind it, without those that do not matter.
+//! A search starts where its scenario's own steps end. To search from a given point of a timeline, export the
+//! scenario up to that point ([`crate::timeline::Timeline::export`]). The result is that scenario followed by
+//! the found actions, without those that do not matter.
 //!
-//! The trait has no type parameter: a worker, a server or a test holds any search, however it searches.
+//! The trait has no type parameter, so a worker, a server or a test can hold any search, whatever its
+//! strategy.
 
 use std::cell::OnceCell;
 
@@ -32,16 +33,16 @@ pub trait Exploration {
     /// The progress so far.
     fn view(&self) -> ExplorationView;
 
-    /// The run to what was found; `None` where nothing was.
+    /// The run that leads to the violation or goal; `None` if nothing was found.
     ///
     /// # Errors
-    /// The run cannot be repeated, a bug.
+    /// Fails if the run cannot be replayed, which is a bug.
     fn run(&self) -> Result<Option<FoundRun>, Phrase>;
 
     /// The scenario from whose end the search began, for [`crate::explore::counterexample_of`].
     fn scenario(&self) -> &Scenario;
 
-    /// What the found run assumes; without one, what was not checked.
+    /// The assumptions of the found run or, if none was found, what the search did not check.
     fn caveats(&self) -> Vec<Caveat> {
         Vec::new()
     }
@@ -62,32 +63,34 @@ pub trait Exploration {
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct ExplorationView {
-    /// [`Progress::word`].
+    /// The status of the search, as [`Progress::word`] names it.
     pub progress: &'static str,
-    /// States that differ.
+    /// The number of distinct states.
     pub distinct: u64,
-    /// States generated.
+    /// The number of generated states, counting repeated ones.
     pub generated: u64,
-    /// The states on the longest of the shortest runs.
+    /// The depth of the search: the number of states on the longest of the shortest runs to each state.
     pub depth: u32,
     /// States that wait to be expanded.
     pub frontier: u64,
     /// Bytes of the table of visited states.
     pub table_bytes: u64,
-    /// The transitions that were left out, in the order of the fields of [`Pruned`](crate::explore::Pruned).
+    /// The numbers of pruned transitions for each reason, in the order of the fields of
+    /// [`Pruned`](crate::explore::Pruned).
     pub pruned: Vec<u64>,
     /// The expected number of states missed because two share a fingerprint, times a million.
     pub collisions_millionths: u64,
-    /// The budget within which this is so.
+    /// The budget of the search, as text.
     pub budget: String,
-    /// In which order states are looked at, in a word.
+    /// The name of the search strategy.
     pub search: &'static str,
-    /// The number of different histories that were judged, and of those that stayed undecided as to
-    /// what was looked for.
+    /// The number of distinct client histories that were checked for consistency, and the number of those
+    /// that stayed undecided.
     pub judged: (u64, u64),
-    /// The stable name of the property that is false, where one is.
+    /// The stable name of the violated property, if any.
     pub property: Option<String>,
-    /// Why it is false, or what goal was reached; nothing where nothing was found.
+    /// The explanation of the violation, or a statement that the goal was reached. Absent if nothing was
+    /// found.
     #[cfg_attr(feature = "typescript", ts(as = "Option<stdx::Untranslated>"))]
     pub why: Option<Phrase>,
 }
@@ -96,7 +99,7 @@ struct WorldsExploration {
     scenario: Scenario,
     search: Box<dyn Search<Worlds>>,
     strategy: &'static str,
-    /// Made once something is found.
+    /// The minimised run to the finding, computed on first use after the search has found something.
     found: OnceCell<Result<Option<FoundRun>, Phrase>>,
 }
 

@@ -1,4 +1,5 @@
-//! From the steps that a search found to a run that shows the finding when it is replayed.
+//! Converts the steps that a search found into a list of actions that reproduces the finding when it is
+//! replayed.
 
 use super::counterexample::FoundRun;
 use super::minimise::{Named, fewer_steps, minimise};
@@ -11,13 +12,15 @@ use crate::world::repair::repairs;
 use crate::world::{Schedule, World};
 use stdx::Phrase;
 
-/// The most actions by which a run follows the schedule that the search looked ahead with.
+/// The maximum number of actions that are appended to a run to make its replay follow the schedule of the
+/// search's liveness check.
 const FOLLOWED_MAX: usize = 500;
 
-/// The run to what a search found, without what does not matter; `None` where nothing was found.
+/// The run to a search's violation or goal, with unnecessary steps removed; `None` if nothing was found.
 ///
 /// # Errors
-/// The run cannot be repeated: a bug, or a wrong digest of a module.
+/// Fails if the run cannot be replayed. The cause is a bug, or a WebAssembly protocol whose digest (its own
+/// hash of its state) is wrong.
 pub fn run_of(search: &dyn Search<Worlds>) -> Result<Option<FoundRun>, Phrase> {
     repeated_run(search).map_err(|error| match search.space().origin().config().module() {
         Some(_) => search.space().evidence().digests.mismatch.unwrap_or_else(|| {
@@ -58,9 +61,11 @@ fn repeated_run(search: &dyn Search<Worlds>) -> Result<Option<FoundRun>, Phrase>
     if !worlds.is_design() {
         actions = minimise(worlds, &actions);
     }
-    // The reason names nodes and values, which may be others in the shorter run.
+    // Recompute the finding, since its explanation names nodes and values that may differ in the minimised
+    // run.
     let world = world_after(worlds, &actions).ok_or(UNREPEATABLE)?;
-    // With a wrong digest, the real run may not violate anything.
+    // Do not fall back on the search's finding for a WebAssembly protocol: if its state hash is wrong, the
+    // real run may violate nothing.
     let trusted = || world.config().module().is_none().then(|| finding.clone());
     let finding = worlds.finding_in(&world).or_else(trusted).ok_or(UNREPEATABLE)?;
     Ok(Some(FoundRun { actions, finding, goal: worlds.plan().goal.clone() }))
@@ -86,8 +91,9 @@ fn state_after(worlds: &Worlds, initial: SearchState, steps: &[Move]) -> Option<
     })
 }
 
-/// The further actions after which a replay violates liveness as the searched state did. A state has no due
-/// times of its own, so a replay may go on in another order; it then takes the search's until it fails too.
+/// The actions to append to a run so that its replay violates liveness as the search's state did. A search
+/// state has no due times of its own, so a replay may schedule the remaining events in another order. In that
+/// case the replay follows the search's order until it shows the violation too.
 fn follow(
     worlds: &Worlds,
     actions: &[Action],

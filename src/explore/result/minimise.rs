@@ -1,12 +1,11 @@
-//! Making a run shorter: actions that it does not need are left out, one after the other, as long as
-//! what was found is still found.
+//! Minimises a run: removes actions one at a time, as long as the run still ends in the same finding.
 //!
-//! A breadth-first search needs none of this; a random walk or a deep search finds long runs. Leaving
-//! an action out changes the ids of all later messages, so a run is carried over by what its actions
-//! are about: the message with the same sender, receiver and content that is oldest.
+//! A breadth-first search does not need this, but a random walk or a depth-first search finds long runs.
+//! Removing an action changes the ids of all later messages, so actions identify their messages by content
+//! instead: each takes the oldest message with the same sender, receiver and payload.
 //!
-//! A shorter run must be one that the search could have found: no message overtakes another on an ordered
-//! link, and a message that a crash or a cut lost is not lost without it.
+//! A shorter run must be one that the search could have found. No message may overtake another on an ordered
+//! link, and a message that was lost to a crash or a cut link may not be lost once that fault is removed.
 
 use std::ops::Range;
 
@@ -18,18 +17,19 @@ use crate::model::action::{Action, ActionKind};
 use crate::world::World;
 use stdx::delta_debugging::Chunks;
 
-/// An action whose message is known by content.
+/// An action that identifies its message by content rather than by id, so that it can be replayed in another
+/// run.
 #[derive(Clone)]
 pub(super) struct Named {
     action: Action,
-    /// The key of the message.
+    /// The content key of the action's message, if it has one.
     content: Option<u64>,
-    /// True if it drops a message that could not have arrived.
+    /// True if the action drops a message that could not have been delivered.
     is_forced_loss: bool,
 }
 
 impl Named {
-    /// An action that is about to happen in a world.
+    /// Wraps an action that is about to be applied to `world`, looking up the content of its message there.
     pub fn new(world: &World, action: &Action) -> Self {
         let message = action.kind.message();
         let content = message.and_then(|message| key_of(world, message));
@@ -50,7 +50,7 @@ impl Named {
     }
 }
 
-/// The shortest run that leaving out single actions leads to; it finds the same.
+/// Removes single actions from a run until none can be removed without losing the run's finding.
 pub fn minimise(worlds: &Worlds, actions: &[Action]) -> Vec<Action> {
     let Some((mut named, finding)) = name(worlds, actions) else { return actions.to_vec() };
     let mut best = actions.to_vec();
@@ -68,17 +68,19 @@ pub fn minimise(worlds: &Worlds, actions: &[Action]) -> Vec<Action> {
     best
 }
 
-/// The same for the steps of a search. Only the space knows all that a design assumes, such as the order of
-/// its timers.
+/// Minimises a run that is given as search steps, by removing one step at a time. It replays them in the
+/// state space, because only that enforces all assumptions of a user-defined model, such as the order of its
+/// timers.
 pub(super) fn fewer_steps(
     worlds: &Worlds,
     initial: &SearchState,
     mut steps: Vec<Move>,
     finding: &Finding,
 ) -> Vec<Move> {
-    /// Each attempt replays the run.
+    /// The maximum number of attempts to remove a step. Each attempt replays the whole run.
     const ATTEMPTS_MAX: usize = 400;
-    // No run can do without its start, and finding that among many takes long.
+    // The first step selects the initial state and cannot be removed. Take it only once, since finding it
+    // among many initial states is slow.
     if initial.is_unstarted()
         && let Some((first, _, started)) =
             worlds.successor(initial, &mut |it, _| Some(it) == steps.first())
@@ -108,8 +110,8 @@ pub(super) fn fewer_steps(
     steps
 }
 
-/// Each action with what it is about, and what the run finds. A copy on an ordered link and its arrival are
-/// one entry.
+/// Replays a run, and returns its actions with their messages identified by content, and its finding.
+/// Duplicating a message on an ordered link and delivering the copy count as one action.
 fn name(worlds: &Worlds, actions: &[Action]) -> Option<(Vec<Named>, Finding)> {
     let mut world = worlds.origin().clone();
     let (mut named, mut arrival) = (Vec::new(), None);
@@ -123,7 +125,8 @@ fn name(worlds: &Worlds, actions: &[Action]) -> Option<(Vec<Named>, Finding)> {
     Some((named, worlds.finding_in(&world)?))
 }
 
-/// The delivery that follows an action at once, if that has copied a message on an ordered link.
+/// If the action `done` duplicated a message on an ordered link, returns the delivery of the copy, which must
+/// follow at once.
 fn arrival_of_copy(world: &World, done: &ActionKind) -> Option<ActionKind> {
     let copy = *world.last().sent.first().filter(|_| matches!(done, ActionKind::Duplicate(_)))?;
     world.is_ordered(world.envelope(copy)?).then_some(ActionKind::Deliver(copy))
@@ -134,13 +137,14 @@ fn is_forced_loss(world: &World, kind: &ActionKind) -> bool {
     world.envelope(*message).is_some_and(|envelope| world.is_undeliverable(envelope))
 }
 
-/// Carries out the actions that are possible; the run up to the same finding, if it is reached.
+/// Replays the actions, skipping those that are no longer possible. Returns the run up to the point where it
+/// reaches the same finding, or `None` if it never does.
 fn replay(worlds: &Worlds, named: &[Named], finding: &Finding) -> Option<Vec<Action>> {
     let mut world = worlds.origin().clone();
     let mut done = Vec::new();
     for step in named {
         let Some(mut action) = step.action_in(&world) else { continue };
-        // A wait that was left out takes its time with it.
+        // Only waits advance the time, so removing a wait moves the later actions earlier.
         if action.kind != ActionKind::Wait {
             action.at_ms = world.now_ms();
         }

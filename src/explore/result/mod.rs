@@ -1,5 +1,5 @@
-//! The result of a search: its progress, the run that it found, made as short as it can be and told as a
-//! scenario, and a look one action ahead.
+//! The results of a search: its progress, and the run that it found, minimised and converted into a scenario.
+//! Also the preview of a single action's effect.
 
 mod bounds;
 mod caveats;

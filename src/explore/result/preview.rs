@@ -1,4 +1,4 @@
-//! The result of one action around a moment, with which a person walks the graph of states by hand.
+//! Previews the effect of a single action, so that a user can step through the state graph manually.
 
 use serde::Serialize;
 use stdx::Phrase;
@@ -14,11 +14,11 @@ pub struct After {
     pub text: Phrase,
     /// The state, as 16 hexadecimal digits: the cluster's fingerprint, without clocks.
     pub state: String,
-    /// True if that is the state in which it happens.
+    /// True if the action leaves the cluster's fingerprint unchanged.
     pub same: bool,
     /// The number of messages sent.
     pub sent: usize,
-    /// The invariants that it breaks.
+    /// The invariants that the action violates.
     pub violated: Vec<&'static str>,
 }
 

@@ -21,20 +21,21 @@ use stdx::{Phrase, phrase};
 pub struct SearchReport {
     /// The properties that were declared or asked for.
     pub properties: Vec<PropertyReport>,
-    /// The model that was searched, in sentences.
+    /// The assumptions of the search, as sentences for the user.
     #[cfg_attr(feature = "typescript", ts(as = "Vec<stdx::Untranslated>"))]
     pub assumptions: Vec<Phrase>,
-    /// What lay outside it, in sentences.
+    /// What the search did not try, as sentences for the user.
     #[cfg_attr(feature = "typescript", ts(as = "Vec<stdx::Untranslated>"))]
     pub not_tried: Vec<Phrase>,
     /// The kinds of event in the budget, each with its number.
     pub budget: Vec<(&'static str, u8)>,
-    /// The kinds that it lacks, and that could have happened.
+    /// The kinds of event that apply to the protocol but have a budget of zero.
     pub absent_kinds: Vec<&'static str>,
-    /// The sentences above that restate those two, for a reader who shows them in another way.
+    /// The sentences of `assumptions` and `not_tried` that restate `budget` and `absent_kinds`, so that a
+    /// caller that displays the budget in another way can omit them.
     #[cfg_attr(feature = "typescript", ts(as = "Vec<stdx::Untranslated>"))]
     pub budget_sentences: Vec<Phrase>,
-    /// The handlers of source code, by line.
+    /// The handlers of a user-defined protocol, sorted by source line.
     pub handlers: Vec<HandlerReport>,
     /// The lines of handlers that never ran; none if the search ended early with a finding.
     pub unreached_lines: Vec<u32>,
@@ -43,8 +44,8 @@ pub struct SearchReport {
 }
 
 impl SearchReport {
-    /// Of the search's caveats, those of `sometimes_` functions that it has shown to be never true. These are
-    /// failures; after an incomplete search the same caveats only leave the verdict open.
+    /// Selects the caveats about `sometimes_` functions that the search has proved never true. These count as
+    /// failures; after an incomplete search, the same caveats only make the verdict inconclusive.
     pub fn unreached<'a>(&self, caveats: &'a [Caveat]) -> Vec<&'a Caveat> {
         let is_shown = self.properties.iter().any(|it| it.verdict == UNREACHED);
         caveats.iter().filter(|it| is_shown && it.kind == UNREACHED).collect()
@@ -68,14 +69,14 @@ pub struct PropertyReport {
     pub verdict: &'static str,
 }
 
-/// A handler and its use.
+/// A handler of a user-defined protocol, and how often it ran.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct HandlerReport {
     /// The name of its function.
     pub name: String,
-    /// The line on which that begins.
+    /// The source line on which the handler's function begins.
     pub line: u32,
     /// The number of transitions in which it ran. An action counts where it had an effect.
     pub count: u64,
@@ -139,7 +140,8 @@ fn properties(
     let program = origin.config().code().map(|code| code.program());
     let caveats = super::search_caveats(worlds, evidence);
     let has_gap = |kind: &str| caveats.iter().any(|it| it.inconclusive && it.kind == kind);
-    // These gaps concern single properties. Any other leaves all of them undecided.
+    // These kinds of caveat only affect individual properties. Any other inconclusive caveat leaves all
+    // properties undecided.
     let is_specific = |kind| {
         let of_liveness = ["cycles", "unbounded"];
         let of_source = [UNREACHED, "assertions", "misnamed", "directives"];
@@ -285,7 +287,7 @@ fn assumptions(worlds: &Worlds) -> Vec<Phrase> {
     all
 }
 
-/// The assumptions about a run after the end of faults.
+/// The fairness assumptions that apply once faults have stopped, as sentences for the report.
 fn fairness(program: &Program, design: &Design) -> Vec<Phrase> {
     let actions = |fairness| {
         let all = program.commands.iter().enumerate().skip(program.commands.len() - design.actions);
@@ -318,7 +320,8 @@ fn fairness(program: &Program, design: &Design) -> Vec<Phrase> {
     sentences.into_iter().flatten().collect()
 }
 
-/// In the order of [`crate::protocol::choice::Record::handler`], then sorted.
+/// Reports how often each handler ran, sorted by source line. The handlers are first listed in the order of
+/// [`crate::protocol::choice::Record::handler`], which indexes the counts.
 fn handlers(program: &Program, nodes: u16, evidence: &Evidence) -> Vec<HandlerReport> {
     let mut named = vec![("on_start".to_owned(), program.start_line().unwrap_or(0))];
     named.extend(program.messages.iter().map(|kind| (format!("on_{}", kind.name), kind.line)));
@@ -339,7 +342,7 @@ fn handlers(program: &Program, nodes: u16, evidence: &Evidence) -> Vec<HandlerRe
             0 => count(&evidence.cycles.handlers),
             count => count,
         };
-        // A node's first start is no transition.
+        // `on_start` also runs once for each node before the first transition, so add those runs.
         HandlerReport { name, line, count: count + if place == 0 { nodes.into() } else { 0 } }
     };
     let mut all: Vec<_> =

@@ -5,7 +5,8 @@ use crate::model::caveat::Caveat;
 use crate::world::bounds::RECEIVER_MESSAGES_MAX;
 use stdx::{Phrase, phrase};
 
-/// The `eventually_` functions without a verdict.
+/// Caveats that explain why `eventually_` functions have no verdict, and a note if liveness was checked on
+/// only one schedule.
 pub(super) fn open_liveness(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     let mut caveats = Vec::new();
     for (index, goal) in worlds.goals().iter().enumerate() {
@@ -97,7 +98,8 @@ fn reason(name: &str, verdict: Option<&Verdict>) -> Option<Phrase> {
     })
 }
 
-/// The gap if the bound on copies may hide runs within the budget.
+/// A caveat that makes the verdict inconclusive if the bound on equal messages in flight may have hidden runs
+/// within the budget.
 pub(super) fn open_copies(evidence: &Evidence) -> Option<Caveat> {
     let text = match evidence.cycles.safety {
         Some(Verdict::NetworkFull) => phrase!(

@@ -1,11 +1,11 @@
-//! Breadth-first search: the first thing found is at the end of a shortest run.
+//! Breadth-first search, whose first finding is at the end of a shortest run.
 //!
-//! A state is judged when it is generated, not when it is expanded, which saves a whole level. Only the
-//! frontier holds states; of all others a fingerprint and the parent's fingerprint are left
-//! ([`super::visited`]), from which [`Breadth::run`] finds the steps again.
+//! A state is checked when it is generated, not when it is expanded, which saves a whole level. Only the
+//! frontier holds complete states. Of all others, only the fingerprint and the parent's fingerprint are
+//! stored ([`super::visited`]), from which [`Breadth::run`] reconstructs the steps.
 //!
-//! The search can be stopped between any two states and go on later: [`Breadth::advance`] expands so
-//! many states and returns.
+//! The search can be paused between any two states and resumed later: [`Breadth::advance`] expands a given
+//! number of states and returns.
 
 use std::collections::VecDeque;
 
@@ -13,15 +13,15 @@ use super::Search;
 use super::space::{Finding, Pruned, Space};
 use super::visited::Visited;
 
-/// The states that are read ahead together.
+/// The number of frontier states that are prefetched into the processor's cache together.
 const PREFETCHED: usize = 16;
 
 /// The limits at which a search ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// The most distinct states.
+    /// The maximum number of distinct states.
     pub states: u64,
-    /// The most steps of a run.
+    /// The maximum number of steps in a run.
     pub depth: u32,
 }
 
@@ -34,20 +34,20 @@ impl Default for Limits {
 /// The progress of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
-    /// There is more to look at.
+    /// The search has more states to expand.
     Running,
     /// Every state that can be reached was seen, and nothing was found.
     Exhausted,
-    /// Something was found.
+    /// The search found a violation or reached its goal.
     Found,
-    /// Nothing was found up to the greatest number of states.
+    /// The search reached its limit on states without finding anything.
     StatesReached,
-    /// Nothing was found up to the greatest depth, beyond which there is more.
+    /// The search reached its depth limit without finding anything, and left states unexpanded.
     DepthReached,
 }
 
 impl Progress {
-    /// Its word.
+    /// The name of this status in the output.
     pub fn word(self) -> &'static str {
         match self {
             Progress::Running => "running",
@@ -62,15 +62,16 @@ impl Progress {
 /// The counts of a search so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
-    /// States that differ.
+    /// The number of distinct states.
     pub distinct: u64,
-    /// States generated, the initial ones included, however often each.
+    /// The number of generated states, counting the initial states and every repetition.
     pub generated: u64,
-    /// The states on the longest of the shortest runs, the first one included.
+    /// The depth of the search: the number of states, including the initial one, on the longest of the
+    /// shortest runs to each state.
     pub depth: u32,
     /// States that wait to be expanded.
     pub frontier: u64,
-    /// The most states that ever waited.
+    /// The largest size that the frontier has had.
     pub frontier_max: u64,
     /// The transitions that were left out.
     pub pruned: Pruned,
@@ -101,7 +102,7 @@ pub struct Breadth<S: Space> {
 }
 
 impl<S: Space> Breadth<S> {
-    /// A search that has seen the initial states alone.
+    /// Creates a search that has visited only the initial states.
     pub fn new(space: S, limits: Limits) -> Self {
         let mut search = Breadth {
             limits,
@@ -138,12 +139,12 @@ impl<S: Space> Breadth<S> {
         }
     }
 
-    /// The finding.
+    /// The violation or goal that the search has found, if any.
     pub fn finding(&self) -> Option<&Finding> {
         self.found.as_ref().map(|(_, finding)| finding)
     }
 
-    /// The progress.
+    /// Whether the search is still running, or why it has ended.
     pub fn progress(&self) -> Progress {
         if self.found.is_some() {
             Progress::Found
@@ -198,7 +199,7 @@ impl<S: Space> Breadth<S> {
         next
     }
 
-    /// After the last state of a level the next level begins.
+    /// Called after each expansion. Begins the next level if the current one is finished.
     fn end_of_state(&mut self) {
         if self.left_in_level == 0 && !self.frontier.is_empty() {
             self.left_in_level = self.frontier.len();
@@ -258,7 +259,7 @@ pub fn run_along<S: Space>(space: &S, mut path: Vec<u64>) -> Option<(S::State, V
     Some((initial, steps))
 }
 
-/// The bookkeeping for a state that a search meets.
+/// The parts of a breadth-first search that are updated when it generates a state.
 struct Reached<'a, State> {
     visited: &'a mut Visited,
     frontier: &'a mut VecDeque<(u64, State)>,
@@ -266,7 +267,7 @@ struct Reached<'a, State> {
 }
 
 impl<State> Reached<'_, State> {
-    /// True if a state is new, which then waits.
+    /// Records a generated state. If it is new, checks it, adds it to the frontier and returns true.
     fn meet<S: Space<State = State>>(
         &mut self,
         space: &S,

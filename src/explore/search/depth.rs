@@ -1,12 +1,12 @@
-//! Depth-first search with a bound, and iterative deepening.
+//! Depth-first search with a depth bound, and iterative deepening.
 //!
-//! Only the present run is kept, with the steps that are left to be tried at each of its states; of all
-//! other states a fingerprint, and with a bound the least depth at which each was reached: one reached
-//! again by a shorter run is expanded again, since more of what follows it lies within the bound. So
-//! within a bound exactly the states of a breadth-first search of that depth are seen.
+//! Only the current run is stored, with the untried steps at each of its states. Of all other states, the
+//! search keeps the fingerprint and, if there is a bound, the least depth at which each was reached. A state
+//! that is reached again by a shorter run is expanded again, since more of its descendants then lie within
+//! the bound. So the search visits exactly the states of a breadth-first search of the same depth.
 //!
-//! **Iterative deepening** (Korf 1985) searches to depth one, then to depth two, and so on: what it
-//! finds first is at the end of a shortest run.
+//! **Iterative deepening** (Korf 1985) searches to depth one, then to depth two, and so on, so its first
+//! finding is at the end of a shortest run.
 
 use std::collections::BTreeMap;
 
@@ -18,7 +18,7 @@ use super::space::{Finding, Space};
 pub struct Depth<S: Space> {
     space: S,
     limits: Limits,
-    /// The most steps of a run in this round.
+    /// The depth bound of the current round, in steps.
     bound: u32,
     /// The initial states of this round that are left.
     initial: Vec<S::State>,
@@ -28,7 +28,7 @@ pub struct Depth<S: Space> {
     /// The least depth at which each state was reached in this round, in steps; zero without a bound.
     reached: BTreeMap<u64, u32>,
     counts: Counts,
-    /// The number of states that wait on the present run.
+    /// The number of untried successors of all states on the current run.
     waiting: u64,
     /// True if a run of this round ends at the bound.
     is_cut: bool,
@@ -38,7 +38,7 @@ pub struct Depth<S: Space> {
 
 /// A state of the present run.
 struct Frame<S: Space> {
-    /// The step that led to it; nothing leads to the first one.
+    /// The step that led to this state; `None` for the initial state.
     step: Option<S::Step>,
     /// The successors that have not been tried.
     rest: Vec<Branch<S>>,
@@ -51,7 +51,7 @@ struct Branch<S: Space> {
 }
 
 impl<S: Space> Depth<S> {
-    /// A depth-first search that has seen nothing, or one that deepens.
+    /// Creates a depth-first search, which uses iterative deepening if `deepens` is set.
     pub fn new(space: S, limits: Limits, deepens: bool) -> Self {
         let mut search = Depth {
             limits,
@@ -78,7 +78,8 @@ impl<S: Space> Depth<S> {
         self.initial.reverse();
     }
 
-    /// The next initial state, or the next round, or the end.
+    /// Continues with the next initial state. If none is left, begins a round with a greater depth bound, or
+    /// ends the search.
     fn next_run(&mut self) {
         if let Some(state) = self.initial.pop() {
             self.counts.generated += 1;
@@ -100,12 +101,13 @@ impl<S: Space> Depth<S> {
         }
     }
 
-    /// The depth as it is kept with a state.
+    /// The depth to store with a visited state. Without a depth bound it is zero, so that no state is
+    /// expanded twice.
     fn kept(&self, depth: u32) -> u32 {
         if self.bound == u32::MAX { 0 } else { depth }
     }
 
-    /// Goes to a state, and looks at all that can follow it.
+    /// Pushes a state onto the current run, and generates and checks its successors.
     fn enter(&mut self, step: Option<S::Step>, state: &S::State) {
         self.path.push(Frame { step, rest: Vec::new() });
         let depth = self.path.len() as u32;
@@ -152,7 +154,7 @@ impl<S: Space> Depth<S> {
 }
 
 impl<S: Space> Search<S> for Depth<S> {
-    /// Looks at the next state: down, to a sibling, or back.
+    /// Expands the next untried successor of the current state, or backtracks if none is left.
     fn go_on(&mut self) {
         let Some(frame) = self.path.last_mut() else { return self.next_run() };
         let Some(Branch { step, fingerprint, state }) = frame.rest.pop() else {
@@ -161,7 +163,7 @@ impl<S: Space> Search<S> for Depth<S> {
         };
         self.waiting -= 1;
         let depth = self.path.len() as u32;
-        // It may have been reached by a shorter run since.
+        // Skip the state if a shorter run has reached it since it was generated.
         if self.reached.get(&fingerprint).is_some_and(|least| *least < self.kept(depth)) {
             return;
         }

@@ -1,10 +1,10 @@
-//! Guided search: best first, by hints ([`super::hints`]).
+//! Guided search: a best-first search that follows the space's heuristics ([`super::hints`]).
 //!
-//! Expanded next is what has reached the most of the goal; among these what takes few steps and is unlike
-//! what was seen before. Without a goal a run on which a rule that is off would have decided something
-//! counts as nearer: whatever its absence breaks lies behind such a moment. Given
-//! time, everything is expanded, so a guided search exhausts a space as a breadth-first one does; what
-//! it finds need not be at the end of a shortest run.
+//! It next expands the state that meets most of the goal. Among those, it prefers states that take few steps
+//! to reach and are unlike the states seen before. Without a goal, it prefers runs in which a switched-off
+//! protocol rule would have applied, because any violation that the rule prevents comes after such a step.
+//! Given enough time it expands every state, so it exhausts a space as breadth-first search does; but its
+//! finding need not be at the end of a shortest run.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
@@ -15,9 +15,11 @@ use super::hints::Hints;
 use super::space::Finding;
 use super::visited::Visited;
 
-/// The most forbidden moments of a run that count.
+/// The maximum number of steps in a run that raise its priority because a switched-off rule would have
+/// forbidden them.
 const FORBIDDEN_MAX: u32 = 3;
-/// The steps that a state costs when twice as many others look like it.
+/// The penalty, in steps of depth, that a state gets for each doubling of the number of similar states seen
+/// so far.
 const USUAL_COSTS: u32 = 2;
 
 /// A best-first search.
@@ -25,30 +27,32 @@ pub struct Guided<S: Hints> {
     space: S,
     limits: Limits,
     visited: Visited,
-    /// The step that reached each state, in the order of being reached.
+    /// How each state was reached, in the order of discovery.
     reached: Vec<Reached<S::Step>>,
-    /// The frontier, the best first: its rank and its place among the reached ones.
+    /// The frontier, best state first. Each entry has the state's rank and its index in `reached`.
     waiting: BinaryHeap<Reverse<(Rank, usize)>>,
     states: BTreeMap<usize, S::State>,
-    /// The number of states by outline.
+    /// The number of states seen with each coarse hash (`Hints::outline`), as a measure of how similar they
+    /// are.
     outlines: BTreeMap<u64, u32>,
     counts: Counts,
     found: Option<(usize, Finding)>,
     is_cut: bool,
 }
 
-/// The least is expanded first: what is missing of the goal, then how deep it is and how usual it looks.
+/// The priority of a state; the lowest is expanded first. It consists of the distance from the goal, and then
+/// the depth plus a penalty for resembling earlier states.
 type Rank = (u32, u32);
 
 struct Reached<Step> {
-    /// From where and by which step.
+    /// The index of the parent state and the step from it; `None` for an initial state.
     by: Option<(usize, Step)>,
     depth: u32,
     forbidden: u32,
 }
 
 impl<S: Hints> Guided<S> {
-    /// A search that has seen the initial states alone.
+    /// Creates a search that has visited only the initial states.
     pub fn new(space: S, limits: Limits) -> Self {
         let mut search = Guided {
             limits,
@@ -156,7 +160,8 @@ impl<S: Hints> Search<S> for Guided<S> {
             place = *parent;
         }
         steps.reverse();
-        // Initial states stand first among the reached ones, in their order.
+        // The initial states come first in `reached`, in their original order, so the index identifies this
+        // one.
         Some((self.space.initial().into_iter().nth(place)?, steps))
     }
 }

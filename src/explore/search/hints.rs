@@ -1,19 +1,22 @@
-//! Hints of a space for searches that do not look at everything: which steps are alike, which states look
-//! near the goal, and what looks new. A wrong hint costs time and never a wrong result.
+//! Heuristics that a space provides for the swarm and guided searches: which steps are of the same kind,
+//! which states seem near the goal, and which states are novel. A wrong hint can cost time, but never causes
+//! a wrong result.
 
 use super::space::Space;
 
-/// A space with hints.
+/// A state space that provides heuristics for the swarm and guided searches.
 pub trait Hints: Space {
-    /// Numbers for the kind of a step and for the step itself.
+    /// Two ids, one for the step's kind and one for the step itself, from which a swarm derives the step's
+    /// weight.
     fn names(&self, step: &Self::Step) -> [u64; 2];
 
-    /// The part of the goal that a state has reached, more being nearer; `None` where there is no goal.
+    /// A score for how much of the goal a state meets, where higher is closer; `None` if the search has no
+    /// goal.
     fn nearness(&self, state: &Self::State) -> Option<u32>;
 
-    /// True if a state was reached by something that a rule would have forbidden.
+    /// True if the state was reached by a step that a switched-off protocol rule would have forbidden.
     fn is_forbidden(&self, state: &Self::State) -> bool;
 
-    /// A coarse hash: most states share theirs with others.
+    /// A coarse hash that similar states share. The guided search prefers states whose hash is rare.
     fn outline(&self, state: &Self::State) -> u64;
 }

@@ -1,10 +1,10 @@
-//! The ways to search a space, behind one face.
+//! The search strategies, behind one common trait.
 //!
-//! Breadth-first search finds the shortest run and can exhaust a space, at the price of a frontier as wide
-//! as a level. Depth-first search needs no frontier, and its runs are long; iterative deepening finds
-//! the shortest run without a frontier and expands states again for it. Random walks and swarms reach
-//! deep into spaces that nothing exhausts. A guided search expands first what looks near the goal, or
-//! unlike all it has seen.
+//! Breadth-first search finds the shortest run and can exhaust a space, but needs a frontier as wide as a
+//! level. Depth-first search needs no frontier, but its runs are long. Iterative deepening finds the shortest
+//! run without a frontier, at the cost of expanding states repeatedly. Random walks and swarms reach deep
+//! into spaces that are too large to exhaust. A guided search first expands the states that seem near the
+//! goal, or unlike all those it has seen.
 
 mod breadth;
 mod depth;
@@ -26,7 +26,7 @@ pub trait Search<S: Space> {
     /// Looks at the next state.
     fn go_on(&mut self);
 
-    /// Goes on for about so many states.
+    /// Continues the search for about `states` states, and returns its progress.
     fn advance(&mut self, states: u64) -> Progress {
         for _ in 0..states {
             if self.progress() != Progress::Running {
@@ -43,7 +43,7 @@ pub trait Search<S: Space> {
     fn space(&self) -> &S;
     /// The counts so far.
     fn counts(&self) -> Counts;
-    /// The finding.
+    /// The violation or goal that the search has found, if any.
     fn finding(&self) -> Option<&Finding>;
     /// The run to what was found: the state it begins in, and its steps.
     fn run(&self) -> Option<(S::State, Vec<S::Step>)>;

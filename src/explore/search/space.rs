@@ -7,7 +7,7 @@
 use std::fmt;
 use stdx::Phrase;
 
-/// Something to search through.
+/// A state space that can be searched.
 pub trait Space {
     /// A state.
     type State: Clone;
@@ -22,23 +22,24 @@ pub trait Space {
     /// Returns what was left out and why.
     fn successors(&self, state: &Self::State, visit: Visit<'_, Self>) -> Pruned;
 
-    /// Says whether transitions count for the space's statistics: not while another worker takes the same.
+    /// Sets whether transitions count towards the space's statistics. They must not while another worker is
+    /// taking the same transitions.
     fn set_counting(&self, _is_counting: bool) {}
 
-    /// Reads states that are about to be expanded. These loads do not wait for each other, so the processor
-    /// fetches them from memory together; later each would wait alone.
+    /// Loads states that are about to be expanded into the processor's cache. The loads are independent, so
+    /// the processor fetches them from memory in parallel; during expansion it would wait for each in turn.
     fn prefetch(&self, _states: &[(u64, Self::State)]) {}
 
-    /// The state as 64 bits, equal natively and in WebAssembly. Two states of one fingerprint are
-    /// taken for one.
+    /// A 64-bit hash of the state, which is the same natively and in WebAssembly. Two states with the same
+    /// fingerprint are treated as one.
     fn fingerprint(&self, state: &Self::State) -> u64;
 
-    /// The finding in a state that a search looks for: a property that is false, or the goal.
+    /// Checks a state, and returns the violation or the reached goal, if any.
     fn finding(&self, state: &Self::State) -> Option<Finding>;
 }
 
-/// The treatment of a successor: its step, its fingerprint, and itself, made when asked for; false
-/// for no more.
+/// The callback for each successor. It receives the step, the successor's fingerprint, and a function that
+/// builds the successor on demand. It returns false to stop the enumeration.
 pub type Visit<'a, S> =
     &'a mut dyn FnMut(&<S as Space>::Step, u64, &mut dyn FnMut() -> <S as Space>::State) -> bool;
 
@@ -47,7 +48,7 @@ pub type Visit<'a, S> =
 pub enum Finding {
     /// A property is false.
     Violation {
-        /// Its stable name.
+        /// The stable name of the violated property.
         property: String,
         /// Why it is false, in words.
         why: Phrase,
@@ -58,16 +59,16 @@ pub enum Finding {
     Goal,
 }
 
-/// The parts of a space that were left out, because they cannot matter or because a budget ends there.
+/// Counts of what a search pruned, because it cannot affect the result or because a budget ran out.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Pruned {
-    /// Messages taken out that can never matter again.
+    /// Obsolete messages that were removed because they can never have an effect again.
     pub dead: u64,
     /// Steps that would have changed nothing but used up their message.
     pub idle: u64,
     /// Steps that equal another one of the same state.
     pub equal: u64,
-    /// Steps that lead to the same state as others in another order, which are taken.
+    /// Steps that were skipped because the search reaches the same state by taking steps in another order.
     pub reordered: u64,
     /// Steps for which a budget was used up.
     pub budget: u64,
@@ -76,7 +77,7 @@ pub struct Pruned {
 }
 
 impl Pruned {
-    /// Adds what was left out elsewhere.
+    /// Adds the counts of `other` to these.
     pub fn add(&mut self, other: Pruned) {
         self.dead += other.dead;
         self.idle += other.idle;

@@ -1,4 +1,4 @@
-//! The order in which states are looked at, and the search for each.
+//! The choice of a search strategy, and the function that starts a search with it.
 
 use super::breadth::{Breadth, Limits};
 use super::depth::Depth;
@@ -6,26 +6,26 @@ use super::guided::Guided;
 use super::walks::Walks;
 use super::{Hints, Search};
 
-/// In which order states are looked at.
+/// A search strategy: the order in which states are visited.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Strategy {
-    /// Level by level: the first thing found is at the end of a shortest run.
+    /// Breadth-first search, whose first finding is at the end of a shortest run.
     #[default]
     Breadth,
-    /// As deep as it goes, then back.
+    /// Depth-first search: follows a run as far as it goes, then backtracks.
     Depth,
     /// Depth-first to depth one, to depth two, and so on.
     Deepening,
-    /// One run after the other, each step drawn from all that are possible.
+    /// Random walks: one run after another, with each step drawn uniformly from the enabled ones.
     Random,
-    /// Random runs, each with its own idea of what is likely and what never happens.
+    /// Swarm testing: random walks that each have their own weights for steps, and never take some steps.
     Swarm,
     /// States nearest to the goal first.
     Guided,
 }
 
 impl Strategy {
-    /// The strategies with their words.
+    /// Each strategy with its name, as the option `search` accepts it.
     pub const WORDS: [(Strategy, &'static str); 6] = [
         (Strategy::Breadth, "breadth"),
         (Strategy::Depth, "depth"),
@@ -35,26 +35,26 @@ impl Strategy {
         (Strategy::Guided, "guided"),
     ];
 
-    /// The strategy of this word.
+    /// The strategy with this name, if any.
     pub fn of_word(word: &str) -> Option<Strategy> {
         Self::WORDS.iter().find(|(_, known)| *known == word).map(|(strategy, _)| *strategy)
     }
 
-    /// Its word.
+    /// The name of the strategy, as the option `search` accepts it.
     pub fn word(self) -> &'static str {
         Self::WORDS[self as usize].1
     }
 
-    /// True if what it finds first can be reached by no shorter run.
+    /// True if the strategy's first finding is guaranteed to be at the end of a shortest run.
     pub fn finds_shortest(self) -> bool {
         matches!(self, Strategy::Breadth | Strategy::Deepening)
     }
 }
 
-/// A strategy, and the seed of those that draw.
+/// A search strategy, with the seed for the randomised strategies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Way {
-    /// In which order states are looked at.
+    /// The order in which states are visited.
     pub strategy: Strategy,
     /// The seed of random walks and swarms.
     pub seed: u64,

@@ -4,10 +4,12 @@
 
 use stdx::fingerprint_table::FingerprintTable;
 
-/// The tables grow one at a time, so that growing never needs the memory of two whole ones.
+/// The number of hash tables over which the fingerprints are spread. They are resized one at a time, so
+/// growing never needs memory for two copies of the whole set.
 const SHARDS: usize = 64;
 
-/// Most states that are reached again were reached a moment ago. So many fit into a cache of the processor.
+/// The number of slots for recently inserted fingerprints, chosen to fit into the processor's cache. Most
+/// states that are reached again were last reached very recently.
 const RECENT: usize = 1 << 13;
 
 /// A set of fingerprints, each with its parent.
@@ -21,7 +23,8 @@ impl Default for Visited {
     fn default() -> Self {
         Visited {
             shards: (0..SHARDS).map(|_| FingerprintTable::default()).collect(),
-            // No fingerprint belongs into a slot with its complement.
+            // Fill each slot with the complement of its index. That value maps to another slot, so it never
+            // causes a false hit.
             recent: (0..RECENT as u64).map(|slot| !slot).collect(),
             count: 0,
         }
@@ -57,7 +60,7 @@ impl Visited {
     }
 }
 
-/// The shard of a fingerprint, by bits that its table does not look at first.
+/// The index of a fingerprint's shard. It is taken from bits that the shard's own table does not use first.
 fn shard_of(fingerprint: u64) -> usize {
     (fingerprint >> 32) as usize % SHARDS
 }

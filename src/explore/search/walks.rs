@@ -1,13 +1,14 @@
 //! Random walks, and swarms of them, for spaces too large to be exhausted.
 //!
-//! A walk begins where the search begins and takes one step after the other until nothing is possible or
-//! the greatest depth is reached; then the next walk begins. A plain walk draws among all steps alike.
-//! In a **swarm** (Groce et al. 2012, Holzmann et al. 2011) each walk has weights of its own, for each
-//! kind of step and for each single step, some of them nothing: one walk knows no crash, another never
-//! delivers a certain message. What all steps alike would hardly ever bring together, some walk does.
+//! A walk starts in the initial state and takes random steps until none is enabled or the depth limit is
+//! reached; then the next walk begins. A plain walk draws uniformly among the enabled steps. In a **swarm**
+//! (Groce et al. 2012, Holzmann et al. 2011) each walk has its own weights for each kind of step and for each
+//! individual step, and some weights are zero: one walk never crashes a node, another never delivers a
+//! certain message. So some walk produces combinations of events that uniform draws would hardly ever
+//! produce.
 //!
-//! All draws are keyed by seed, walk and step, so a search can be repeated. What a walk finds is long;
-//! [`super::minimise()`] shortens it.
+//! All draws are derived from the seed, the walk and the step, so a search can be repeated. The runs that
+//! walks find are long; [`super::minimise()`] shortens them.
 
 use super::Search;
 use super::breadth::{Counts, Limits, Progress};
@@ -16,13 +17,13 @@ use super::space::Finding;
 use super::visited::Visited;
 use stdx::stable_hash::{hash_of, scramble};
 
-/// The most steps of a walk where nothing else is said.
+/// The maximum number of steps in a walk. A depth limit can only lower it.
 const WALK_STEPS_MAX: u32 = 200;
 /// The weights that a swarm draws from, for kinds of steps and for single ones.
 const KIND_WEIGHTS: [u64; 8] = [0, 1, 1, 2, 4, 4, 8, 16];
 const STEP_WEIGHTS: [u64; 8] = [0, 1, 1, 1, 1, 4, 4, 16];
 
-/// Walks, one after the other.
+/// A search that makes one random walk after another.
 pub struct Walks<S: Hints> {
     space: S,
     limits: Limits,
@@ -36,12 +37,12 @@ pub struct Walks<S: Hints> {
     visited: Visited,
     counts: Counts,
     found: Option<Finding>,
-    /// No step is possible anywhere.
+    /// True if no walk can take any step, so that the search is over.
     is_stuck: bool,
 }
 
 impl<S: Hints> Walks<S> {
-    /// Walks that have not begun.
+    /// Creates the search, without beginning the first walk.
     pub fn new(space: S, limits: Limits, seed: u64, is_swarm: bool) -> Self {
         let origin = space.initial().into_iter().next();
         let mut walks = Walks {
@@ -66,7 +67,7 @@ impl<S: Hints> Walks<S> {
         walks
     }
 
-    /// A random number for a purpose within this walk.
+    /// A pseudo-random number that is determined by the seed, the current walk and the key `of`.
     fn draw(&self, of: u64) -> u64 {
         scramble(hash_of(&(self.seed, self.walk, of)))
     }
@@ -100,7 +101,8 @@ impl<S: Hints> Search<S> for Walks<S> {
             let weight = self.weight(step);
             total += weight;
             drawn = scramble(drawn);
-            // Each step takes the place of those before it with the share that it has of them all.
+            // Weighted reservoir sampling: each step replaces the choice so far with probability `weight /
+            // total`.
             if weight > 0 && drawn % total < weight {
                 choice = Some((step.clone(), fingerprint, make()));
             }
@@ -120,8 +122,8 @@ impl<S: Hints> Search<S> for Walks<S> {
         self.state = Some(next);
     }
 
-    /// Walks never know that they have seen everything, unless no step is possible; their limit is of
-    /// states walked through, however often each.
+    /// Random walks cannot tell that they have visited every state, so they only report exhaustion if no step
+    /// is possible. Their state limit counts every visit, including repeated ones.
     fn progress(&self) -> Progress {
         if self.found.is_some() {
             Progress::Found

@@ -1,9 +1,9 @@
-//! Models at the level of a specification: protocols as their papers' authors wrote them in TLA+,
-//! small enough for their states to be counted, and counted by others.
+//! Specification-level models: protocols as the authors of their papers wrote them in TLA+, small enough for
+//! their states to be counted.
 //!
-//! They are here to check the search itself: the numbers of distinct and generated states and the depth
-//! that it must find are published. A state is packed into 128 bits without gaps in meaning, and the
-//! fingerprint of two different states of 64 bits differs for certain.
+//! They test the search itself, because the numbers of distinct and generated states and the depth that it
+//! must find are published. A state is packed into 128 bits without loss of meaning. Two different states
+//! that fit into 64 bits are guaranteed to have different fingerprints.
 
 mod paxos;
 mod two_phase_commit;
@@ -14,17 +14,17 @@ pub use two_phase_commit::TwoPhaseCommitModel;
 use crate::explore::search::{Finding, Hints, Pruned, Space, Visit};
 use stdx::stable_hash::{hash_of, scramble};
 
-/// A state, packed.
+/// A state of a specification model, packed into the bits of one integer.
 pub type Packed = u128;
 
 /// A specification whose states fit into [`Packed`].
 pub trait Model: Sync {
-    /// The one state that it begins in.
+    /// The model's only initial state.
     fn initial(&self) -> Packed;
-    /// Calls `visit` with each action possible and the state it leads to; actions that change nothing
-    /// belong to it.
+    /// Calls `visit` with the name of each enabled action and the state that it leads to, including actions
+    /// that change nothing.
     fn actions(&self, state: Packed, visit: &mut dyn FnMut(String, Packed));
-    /// The invariant that is false, and why.
+    /// The name of an invariant that the state violates, with an explanation; `None` if all hold.
     fn violated(&self, state: Packed) -> Option<(&'static str, String)>;
 }
 
@@ -48,7 +48,8 @@ impl Space for ModelSpace {
     }
 
     fn fingerprint(&self, state: &Packed) -> u64 {
-        // A bijection of the lower half, shifted by a hash of the upper one.
+        // A bijection of the lower 64 bits plus a hash of the upper 64, so states that fit into 64 bits never
+        // collide.
         scramble(*state as u64).wrapping_add(scramble((*state >> 64) as u64).rotate_left(32))
     }
 
@@ -76,7 +77,7 @@ impl Bits {
     }
 }
 
-/// Hands out the bits of a packed state, one after the other.
+/// Allocates consecutive bit fields in a packed state.
 #[derive(Clone, Copy, Debug, Default)]
 struct Layout {
     used: u32,
@@ -89,13 +90,13 @@ impl Layout {
         bits
     }
 
-    /// Room for a list of numbers of the same width.
+    /// Allocates `count` bit fields of the same width.
     fn take_many(&mut self, count: u32, width: u32) -> Vec<Bits> {
         (0..count).map(|_| self.take(width)).collect()
     }
 }
 
-/// Models at the level of a specification say nothing of what they mean.
+/// Minimal heuristics, since a specification model has no goals and no rules to switch off.
 impl Hints for ModelSpace {
     fn names(&self, step: &String) -> [u64; 2] {
         let kind = step.split(['(', ' ']).next().unwrap_or_default();

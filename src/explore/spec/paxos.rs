@@ -1,15 +1,14 @@
 //! Paxos: acceptors vote in ballots, and no two values are ever chosen.
 //!
-//! **Source.** The specification Paxos of Lamport, as in his lecture on the Turing award and in
-//! *Paxos Made Simple*: a set of messages from which nothing is ever taken, one leader for each
-//! ballot, which is not modelled. For 3 acceptors, 2 values and 2 ballots TLC counts 3,921 states, for 3
-//! ballots 185,369.
+//! **Source.** Lamport's specification Paxos, as in his Turing Award lecture and in *Paxos Made Simple*. The
+//! network is a set of messages from which nothing is ever removed. Each ballot has one leader, which is not
+//! modelled. For 3 acceptors, 2 values and 2 ballots TLC counts 3,921 states, and for 3 ballots 185,369.
 
 use super::{Bits, Layout, Model, Packed};
 use stdx::Phrase;
 
-/// The specification for a number of acceptors, ballots and values. A ballot is kept as one more than
-/// its number and a vote as one more than its place, so that zero stands for none.
+/// The Paxos specification for given numbers of acceptors, ballots and values. A ballot is stored as its
+/// number plus one, and a vote as its index plus one, so that zero means none.
 #[derive(Clone, Debug)]
 pub struct PaxosModel {
     acceptors: u32,
@@ -19,25 +18,25 @@ pub struct PaxosModel {
     highest: Vec<Bits>,
     /// For each acceptor its last vote: a ballot and a value.
     vote: Vec<Bits>,
-    /// The messages sent: 1a for each ballot; 1b for each acceptor and ballot, as one more than the
-    /// vote reported; 2a for each ballot, as one more than the value; 2b for each acceptor, ballot
-    /// and value.
+    /// A bit for each ballot, set if its 1a message was sent. The next three fields hold the other sent
+    /// messages: 1b for each acceptor and ballot, as the reported vote plus one; 2a for each ballot, as the
+    /// value plus one; and 2b for each acceptor, ballot and value.
     asked: Vec<Bits>,
     promise: Vec<Bits>,
     proposed: Vec<Bits>,
     accepted: Vec<Bits>,
 }
 
-/// The number of bits that hold a number.
+/// The number of bits needed to store the numbers from zero to `most`.
 fn width_of(most: u32) -> u32 {
     u32::BITS - most.leading_zeros()
 }
 
 impl PaxosModel {
-    /// The model of so many acceptors, ballots and values.
+    /// Creates the model with the given numbers of acceptors, ballots and values.
     ///
     /// # Errors
-    /// Numbers whose states do not fit.
+    /// Fails if a number is not between 1 and 16, or if a state would not fit into 128 bits.
     pub fn new(acceptors: u32, ballots: u32, values: u32) -> Result<Self, Phrase> {
         let small = 1..=16;
         if ![acceptors, ballots, values].iter().all(|number| small.contains(number)) {
@@ -52,7 +51,8 @@ impl PaxosModel {
             highest: layout.take_many(acceptors, width_of(ballots)),
             vote: layout.take_many(acceptors, vote_width),
             asked: layout.take_many(ballots, 1),
-            // Zero: not promised; else one more than the vote reported.
+            // Zero means that the acceptor has not promised this ballot; otherwise the field holds the
+            // reported vote plus one.
             promise: (0..acceptors * ballots)
                 .map(|place| layout.take(width_of(place % ballots * values + 1)))
                 .collect(),
@@ -82,9 +82,10 @@ impl PaxosModel {
         self.acceptors / 2 + 1
     }
 
-    /// In how many ways a ballot may propose a value, one for each witness, as TLC counts: a quorum
-    /// of which all promised and none has voted, or a quorum of which all promised and a vote for
-    /// the value in the highest ballot voted in.
+    /// The number of ways in which a ballot may propose a value, counting one for each witness as TLC does. A
+    /// witness is a quorum whose members have all promised and none has voted; or a quorum whose members have
+    /// all promised, together with a reported vote for the value in the highest ballot that any of them voted
+    /// in.
     fn ways_to_propose(&self, state: Packed, ballot: u32, value: u32) -> u32 {
         let mut ways = 0;
         for quorum in 0..1_u32 << self.acceptors {
@@ -93,7 +94,8 @@ impl PaxosModel {
             }
             let members = (0..self.acceptors).filter(|acceptor| quorum & 1 << acceptor != 0);
             let reports = members.map(|member| self.promise_of(member, ballot).get(state));
-            // Reports are one more than votes: zero for none, then by ballot and value.
+            // A report is zero without a promise, and otherwise the vote plus one. A vote is zero for none,
+            // and otherwise numbered by ballot and then value.
             let (mut least, mut highest, mut for_value) = (u32::MAX, 0, 0);
             for report in reports {
                 least = least.min(report);

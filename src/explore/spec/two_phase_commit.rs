@@ -14,10 +14,10 @@ const PREPARED: u32 = 1;
 const COMMITTED: u32 = 2;
 const ABORTED: u32 = 3;
 
-/// The transaction manager has not decided; decided it is [`COMMITTED`] or [`ABORTED`].
+/// The transaction manager's state before it decides. Afterwards it is [`COMMITTED`] or [`ABORTED`].
 const UNDECIDED: u32 = 0;
 
-/// The most resource managers: what they all know fits into 64 bits.
+/// The maximum number of resource managers, chosen so that a whole state fits into 64 bits.
 pub const MANAGERS_MAX: u32 = 15;
 
 /// The specification for a number of resource managers.
@@ -25,19 +25,20 @@ pub const MANAGERS_MAX: u32 = 15;
 pub struct TwoPhaseCommitModel {
     managers: Vec<Bits>,
     decision: Bits,
-    /// The participants whose message the transaction manager has received.
+    /// A bit for each resource manager, set once the transaction manager has received its `Prepared` message.
     heard: Vec<Bits>,
-    /// The messages sent: prepared, by each resource manager; commit; abort.
+    /// A bit for each resource manager, set once it has sent `Prepared`. The next two fields record whether
+    /// `Commit` and `Abort` were sent.
     said_prepared: Vec<Bits>,
     said_commit: Bits,
     said_abort: Bits,
 }
 
 impl TwoPhaseCommitModel {
-    /// The model of so many resource managers.
+    /// Creates the model with the given number of resource managers.
     ///
     /// # Errors
-    /// A number that does not fit.
+    /// Fails if that number is zero or exceeds `MANAGERS_MAX`.
     pub fn new(managers: u32) -> Result<Self, Phrase> {
         if !(1..=MANAGERS_MAX).contains(&managers) {
             return Err(format!("1 to {MANAGERS_MAX} resource managers, found {managers}").into());

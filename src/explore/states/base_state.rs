@@ -149,7 +149,7 @@ impl BaseStates {
             Arc::clone(table.messages.get_or_make(envelope.hash, make))
         });
         let known: Vec<_> = known.collect();
-        // Many transitions send equal lists.
+        // Many transitions send equal lists of messages, so the list itself is interned too.
         let key = known.iter().fold(0, |key, message| scramble(key ^ message.hash));
         Arc::clone(table.lists.get_or_make(key, || known.into()))
     }
@@ -331,7 +331,8 @@ impl BaseStates {
         let rule_usage = (world.last().applied, world.last().missed);
         let sent = self.take_messages(&mut world);
         let (sums, split) = self.split(world, rule_usage, Some(base));
-        // Interning may return a merely equivalent world, but the cache of client steps needs this one.
+        // Interning may return another world with the same hash, but the cache of client steps needs this
+        // world's own `Remainder`.
         let remainder = Arc::clone(split.remainder());
         let after = locked(&self.table).base(&sums, || BaseState::new(split, &sums));
         let with_obsolete =

@@ -1,8 +1,8 @@
-//! The bound on equal messages in flight. Actions cost nothing, nor do timers after the end of faults, so
-//! without a bound a protocol that retransmits would have infinitely many states.
+//! The bound on equal messages in flight. User-defined actions cost no budget, and neither do timeouts once
+//! faults have stopped, so without a bound a protocol that retransmits would have infinitely many states.
 //!
-//! The bound is a guard on transitions, so every run within it is real. A search that met the bound proves
-//! nothing, unless the design declares the bound: see [`super::abstraction`].
+//! The bound is a guard on transitions, so every run within it is real. A search in which the bound blocked a
+//! transition proves nothing, unless the model itself declares the bound: see [`super::abstraction`].
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering::Relaxed};

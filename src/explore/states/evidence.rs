@@ -93,7 +93,7 @@ pub(in crate::explore) enum Verdict {
     NetworkFull,
     /// The model's state constraint ended every run before the liveness property became true.
     Constrained,
-    /// Undecided: a limit other than those above cut off some runs.
+    /// Undecided: some runs were cut off by a limit that has no verdict of its own.
     Incomplete,
 }
 

@@ -1,4 +1,5 @@
-//! The components of a state that only some designs have.
+//! The optional components of a search state, which only some user-defined models need: timer deadlines,
+//! symbolic times, broken connections and the previous state.
 
 use std::sync::Arc;
 

@@ -1,7 +1,8 @@
 //! Heuristics for the guided and the swarm search, the same for all protocols.
 //!
-//! Nearness to a finding comes from the goal's conditions and from missed rules. Novelty comes from the
-//! running nodes, their timers, and the rules that the last action applied.
+//! A state seems near a finding if it meets many of the goal's conditions, or if a switched-off protocol rule
+//! would have applied. Its novelty is estimated from the running nodes, their timers, and the rules that the
+//! last action applied.
 
 use std::hash::{Hash, Hasher};
 

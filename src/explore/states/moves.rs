@@ -15,7 +15,8 @@ pub enum Move {
     /// The message with this hash is delivered. A hash that belongs to no message labels another move with
     /// particular choices or times; [`super::Worlds::actions`] resolves it.
     Deliver(u64),
-    /// The message with this hash is lost. On an ordered link, the hash is offset by its older copies.
+    /// The message with this hash is lost. On an ordered link, the number of older equal messages is added to
+    /// the hash, to identify one copy.
     Drop(u64),
     /// The message is duplicated. On an ordered link only the first message can be duplicated, and the copy
     /// is delivered at once, so that it stays next to its original.
@@ -63,7 +64,8 @@ impl Move {
         (world.config().crash_loses_messages() == Some(true)).then_some(Endpoint::Node(*node))
     }
 
-    /// A mask over `plan.offers` and then `plan.acts`, the events allowed once, of those that equal the move.
+    /// A bit mask of the plan's allowed operations and actions that equal this move. The bits index
+    /// `plan.offers`, followed by `plan.acts`.
     pub(super) fn offers(&self, plan: &Plan) -> u32 {
         let called = |offer: &Operation| match self {
             Move::Call { offer: own, .. } => plan.offers[usize::from(*own)] == *offer,

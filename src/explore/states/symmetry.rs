@@ -29,7 +29,8 @@ pub(super) struct Sums(pub [u64; RENAMINGS_MAX]);
 
 /// The symmetry group of a search.
 pub(super) struct Renamings {
-    /// Every pair of a value and a node permutation, grouped by the former; empty if the group is trivial.
+    /// Every combination of a value permutation and a node permutation, grouped by the value permutation;
+    /// empty if the symmetry group is trivial.
     names: Vec<Renaming>,
     /// The number of node permutations.
     orders: usize,

@@ -1,13 +1,13 @@
 //! Value symmetry: if a protocol only compares values for equality, permuting them gives an equivalent state.
 //!
-//! A value is renamed if an offered operation writes or proposes it, it is no key, the initial state does not
-//! contain it, and [the protocol allows it](crate::protocol::symmetry::Symmetry::is_like_others). A renaming
-//! must map the offers onto themselves: `put x 1` and `put x 2` can be swapped, unless `put y 2` is offered
-//! too.
+//! A value is renamed if an allowed client operation writes or proposes it, it is not a key, the initial
+//! state does not contain it, and [the protocol allows
+//! it](crate::protocol::symmetry::Symmetry::is_like_others). A renaming must map the allowed operations onto
+//! themselves: `put x 1` and `put x 2` can be swapped, unless `put y 2` is allowed too.
 //!
 //! The reduction is off for operations that compute values, for goals that may name one, for ordered links,
 //! and for `answered`, whose repair schedule is drawn from the contents of messages. Protocols that store
-//! hashes of values, return torn words or count money allow no renaming.
+//! hashes of values, return torn values or count money allow no renaming.
 
 use crate::explore::request::{Goal, Plan};
 use crate::model::budget::BudgetedEvent;

@@ -58,7 +58,8 @@ impl Worlds {
     pub(in crate::explore) fn is_true(&self, property: &Handler, state: &SearchState) -> bool {
         let is_goal = self.goals().iter().any(|goal| goal.line == property.line);
         if is_goal && self.has_open_verdicts(state) {
-            // The result may depend on symbolic times, so it waits until the state is split into cases.
+            // The result may depend on symbolic times, so the goal counts as false until the state is split
+            // into cases.
             return false;
         }
         let before = state.before().filter(|_| property.reads_before());

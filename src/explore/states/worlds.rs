@@ -184,7 +184,7 @@ impl Worlds {
         defaults: Defaults,
     ) -> Self {
         let free = defaults.widened().filter(|kind| match variant.extent {
-            // Leave waits unlimited here: that gives fewer states than counting them.
+            // With `Extent::WholeGraph`, leave waits unlimited, which gives fewer states than counting them.
             Extent::WholeGraph => *kind == BudgetedEvent::Wait,
             extent => extent == Extent::Widened,
         });
@@ -565,7 +565,8 @@ impl Space for Worlds {
         }
         self.safety_finding(state).or_else(|| match self.abstraction {
             None => self.dead_end(state),
-            // Merged copies of a message cannot be counted, so a property that counts them fails the proof.
+            // The counter abstraction does not know how many copies of a message it has merged, so a property
+            // that counts messages makes the proof fail.
             Some(_) => (state.has_summary() && self.counts_messages()).then_some(Finding::Goal),
         })
     }

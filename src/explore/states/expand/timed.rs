@@ -105,7 +105,8 @@ impl Expansion<'_> {
         index: usize,
         case: &SearchState,
     ) {
-        // Under the stronger constraints, the times in a message may have other values, and it another hash.
+        // Under the stronger constraints, the times in a message may have other values, which changes the
+        // message's hash.
         let message = step.message.map(|index| &*case.messages[index].envelope);
         let acts_as = message.map_or_else(|| step.step.clone(), |it| Move::Deliver(it.hash));
         let visit: Visit<'_, Worlds> =

@@ -15,7 +15,8 @@ use crate::model::ids::NodeId;
 
 /// The most time variables in a state. A wait, a jump or a timer with a range of durations can add one.
 const VARIABLES_MAX: usize = 32;
-/// The most time variables once faults have stopped. More nearly always means that a loop stores the time.
+/// The maximum number of time variables once faults have stopped. Needing more than this nearly always means
+/// that a loop stores the time.
 const FAIR_VARIABLES_MAX: usize = 14;
 
 /// The result of letting an arbitrary symbolic time pass.

@@ -1,10 +1,12 @@
-//! Relative time: states are one if they differ only by a shift of all times, or in gaps that are too long
-//! for any guard to measure. A design that polls `now()` then has finitely many states.
+//! Relative time: states count as one if they differ only by a shift of all times, or in gaps that are too
+//! long for any comparison in the code (a *guard*) to measure. A model that polls `now()` then has finitely
+//! many states.
 //!
-//! Each reading of the clock is a variable, a [moment](language::symbolic::Horizon). After every transition
-//! the state is split into its cases, and its constraints are projected on the live moments and extrapolated.
-//! That is exact while the horizon covers every guard. A search begins with the least horizon, and starts
-//! again whenever a guard needs a greater one.
+//! Each reading of the clock is a time variable, called a [moment](language::symbolic::Horizon). After every
+//! transition, the state is split into cases that decide its guards. Its constraints are then projected onto
+//! the variables still in use, and extrapolated: gaps longer than a limit, the *horizon*, lose their exact
+//! lengths. That is exact as long as the horizon covers every guard. A search begins with the smallest
+//! horizon, and restarts whenever a guard needs a larger one.
 //!
 //! A cycle can now repeat without any time passing, so fairness demands *progress*: a timer that fires, or a
 //! *tick* after a long time (the strongly non-Zeno construction; Tripakis, Yovine and Bouajjani 2005).

@@ -19,7 +19,8 @@ use crate::model::ids::NodeId;
 use crate::world::Envelope;
 use stdx::stable_hash::hash_of;
 
-/// The most case splits of one state on symbolic times. A loop that counts up to `now()` would never end.
+/// The maximum number of case splits of one state on symbolic times. Without a limit, a loop that counts up
+/// to `now()` would be split for ever.
 const SPLITS_MAX: usize = 512;
 /// If code needs a symbolic time's exact value, each possible value gets a case, provided that all are within
 /// this distance of its value in the constraints' solution. Otherwise two values are sampled.
