@@ -1,5 +1,5 @@
-//! The arrows of a figure that are no messages in flight: the traces of those that have just arrived or were
-//! lost, and what the observer knows about clients.
+//! The arrows in a figure other than messages in flight: traces of messages that were recently delivered or
+//! lost, and annotations about clients.
 
 use crate::model::history::{History, OperationRecord};
 use crate::model::ids::{ClientId, Endpoint, NodeId};
@@ -13,11 +13,12 @@ use stdx::{Phrase, Say};
 
 /// For how many steps a delivered message leaves a trace.
 const DELIVERED_STEPS: usize = 12;
-/// For how many steps a lost one does: it is the reason for much of what follows.
+/// For how many steps a lost message leaves a trace. This is longer than for a delivered one, because a loss
+/// explains much of what follows.
 const LOST_STEPS: usize = 24;
-/// How far back a message is compared with those before it.
+/// How many recent steps are searched for messages, to find traces and repetitions.
 const COMPARED_STEPS: usize = 48;
-/// The most traces.
+/// The maximum number of message traces added to a figure.
 const TRACES_MAX: usize = 6;
 
 /// The trace of a message between nodes.
@@ -45,12 +46,12 @@ pub fn held(
         .then(|| Trace::new(Endpoint::Client(request.client), Endpoint::Node(by), text, kind))
 }
 
-/// A figure with the traces of all messages, and with its stale answers marked.
+/// Adds the traces of recent messages of all kinds to a figure, and marks stale reads.
 pub fn with_all<P: Protocol>(figure: Picture, seen: &Observation<'_, P>) -> Picture {
     with(figure, seen, |_| true)
 }
 
-/// A figure with the traces of the messages that `matters` accepts, and with its stale answers marked.
+/// Adds the traces of the recent messages that `matters` accepts to a figure, and marks stale reads.
 pub fn with<P: Protocol>(
     figure: Picture,
     seen: &Observation<'_, P>,
@@ -95,7 +96,8 @@ pub fn with_labelled<P: Protocol>(
     figure
 }
 
-/// The latest operation of each client, where a bare list of its arguments would be unclear.
+/// Labels each client with its latest operation if that is a transfer or an append, for which a bare list of
+/// arguments would be unclear.
 fn add_requests(figure: &mut Picture, history: &History, keys: u64) {
     for (_, record) in history.latest_records() {
         let client = figure.client(record.client.0);
@@ -111,7 +113,8 @@ fn add_requests(figure: &mut Picture, history: &History, keys: u64) {
     }
 }
 
-/// Adds the last message of each link while it is recent, the lost ones first. `gone` has the latest first.
+/// Adds a trace for the last message on each link if it is recent, lost messages first. `gone` lists the
+/// delivered and lost messages with their ages in steps, latest first.
 fn add_traces(figure: &mut Picture, gone: &[(usize, Trace)]) {
     let shares_link = |one: &Trace, other: &Trace| (one.from, one.to) == (other.from, other.to);
     let arrows = &mut figure.traces;
@@ -124,7 +127,8 @@ fn add_traces(figure: &mut Picture, gone: &[(usize, Trace)]) {
             if arrows.len() == most || is_labelled || later.any(|other| shares_link(last, other)) {
                 continue;
             }
-            // A message that says the same again, as a heartbeat does, is as old as the first that said it.
+            // A repeated message, such as a heartbeat, takes the age of the first of its identical copies, so
+            // that its trace expires.
             let alike = gone[place..]
                 .iter()
                 .filter(|(_, it)| shares_link(last, it) && it.message_kind == last.message_kind);

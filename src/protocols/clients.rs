@@ -1,15 +1,16 @@
-//! Invariants of clients' views, whichever way their requests were put into one order.
+//! Invariants about what clients observe, for any protocol that puts their requests into one total order.
 
 use crate::model::ids::ClientId;
 use crate::protocol::{Answer, Cluster, Execution, Protocol, Request, SESSION_BEFORE_THE_RUN};
 use stdx::sorted_map::SortedMap;
 use stdx::{Phrase, phrase};
 
-/// The place at which each request took effect first, by its session and its number in it.
+/// The log index at which each request first took effect, keyed by its session and sequence number.
 pub type Executed = SortedMap<(u32, u32), u64>;
 
-/// Notes where these requests took effect, and gives those that had before at another place: the first
-/// place and this one. What was written before the run is left out, since all of it has one number.
+/// Records the log indexes at which these requests took effect. For each one that had already taken effect at
+/// another index, yields the first index and the new one. Writes from before the run are skipped, because
+/// they all share one request number.
 pub fn executed_again(
     executions: &[Execution],
     executed: &mut Executed,
@@ -22,8 +23,9 @@ pub fn executed_again(
     })
 }
 
-/// The answers of the last action that know less than had been acknowledged when the question was asked:
-/// the client, the place that the answer reflects, and the place that it had to.
+/// The stale replies of the last action: those that miss something that had been acknowledged before the
+/// request was sent. Yields the client, the log index that the reply reflects, and the lowest index that it
+/// should have reflected.
 pub fn stale_answers<P: Protocol>(
     cluster: &Cluster<'_, P>,
 ) -> impl Iterator<Item = (ClientId, u64, u64)> {

@@ -1,5 +1,5 @@
-//! What the figures of protocols share whose nodes keep copies of keys: the rows of the copies, and the
-//! quorums that wrote and read them.
+//! Figure parts shared by the protocols whose nodes keep copies of keys: the table rows of the copies, and
+//! the quorums that wrote and read them.
 
 use super::parts::{self, row};
 use crate::model::history::History;
@@ -8,7 +8,7 @@ use crate::model::operation::{Operation, Text};
 use crate::model::picture::{CellState, Group, Part, Row, StoredValue, Tally, Tile};
 use stdx::{Phrase, Say, phrase};
 
-/// The most characters of a row.
+/// The maximum number of characters in a row.
 const ROW_CHARS_MAX: usize = 22;
 
 /// Up to `count` keys in alphabetical order: those that clients used last, then those on disks.
@@ -51,7 +51,8 @@ pub fn no_copy(key: &str, is_elsewhere: bool) -> Row {
     )
 }
 
-/// The colours of a read quorum and of a write quorum, as periods.
+/// The colours of a read quorum and a write quorum, given as epoch numbers (`period`), from which colours are
+/// derived.
 const READ_COLOUR: u64 = 4;
 const WRITE_COLOUR: u64 = 2;
 
@@ -62,7 +63,7 @@ pub(crate) struct Round<'a> {
     /// The operation's number at its coordinator.
     pub number: u32,
     pub operation: &'a Operation,
-    /// True if it asks for copies, false if it stores one.
+    /// True if the round reads copies, false if it stores one.
     pub reads: bool,
     pub answered_by: NodeSet,
     pub needed: u32,
@@ -111,8 +112,9 @@ impl<'a> Round<'a> {
     }
 }
 
-/// The latest write round of the latest key, and a read round that is later or of the same operation.
-/// `rounds` has the open ones first, then the others from the latest back.
+/// The write round and the read round to show for the key of the latest round: its latest write round, and a
+/// read round that is later or belongs to the same operation. `rounds` lists the open rounds first, then the
+/// ended ones, latest first.
 pub fn compared<'a>(rounds: &[Round<'a>]) -> [Option<Round<'a>>; 2] {
     let (mut write, mut read) = (None::<Round<'a>>, None);
     for round in rounds.iter().filter(|round| round.operation.key() == rounds[0].operation.key()) {
@@ -165,7 +167,8 @@ pub fn quorums(rounds: &[Round<'_>], replicas: u32) -> [Option<Group>; 2] {
     })
 }
 
-/// How far the first round has come, or else where the quorums meet.
+/// A summary line: the progress of the first of `rounds`, or else the nodes in which the read and write
+/// quorums intersect.
 pub fn summary(rounds: &[Round<'_>]) -> Phrase {
     let [write, read] = compared(rounds);
     match (rounds.first(), write.zip(read)) {

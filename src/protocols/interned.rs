@@ -1,17 +1,18 @@
-//! Words and descriptors that live as long as the process, as those of built-in protocols do. Each is kept
-//! once, so that whoever edits a text for hours adds what is new in it and nothing else; programs are not
-//! kept.
+//! Interns strings and descriptors, so that they live as long as the process, like those of built-in
+//! protocols. Each is stored once, so editing a protocol's source code for hours leaks only what is new in
+//! it. The programs themselves are not stored.
 
 use std::sync::{Mutex, PoisonError};
 
 use crate::model::operation::OperationKind;
 use crate::protocol::{CommandKind, Descriptor, Invariant, MessageKind, Rule, Setting, TimerKind};
 
-/// Sorted.
+/// All interned strings, sorted.
 static WORDS: Mutex<Vec<&'static str>> = Mutex::new(Vec::new());
 static SHEETS: Mutex<Vec<&'static Descriptor>> = Mutex::new(Vec::new());
 
-/// A program makes up roles while it runs: beyond so many words no new one is kept for them.
+/// No new role name is interned once this many strings are. A user's program can make up role names as it
+/// runs, so their number needs a limit.
 const ROLES_MAX: usize = 20_000;
 /// The longest role, in bytes.
 const ROLE_BYTES_MAX: usize = 24;
@@ -21,7 +22,8 @@ pub fn word(text: &str) -> &'static str {
     find(text, usize::MAX).unwrap_or_default()
 }
 
-/// A role, kept; `None` where it is too long, or the last of too many.
+/// Interns a role name. Returns `None` if it is empty or too long, or if it is new and `ROLES_MAX` has been
+/// reached.
 pub fn role(text: &str) -> Option<&'static str> {
     (1..=ROLE_BYTES_MAX).contains(&text.len()).then(|| find(text, ROLES_MAX))?
 }
@@ -39,7 +41,8 @@ fn find(text: &str, most: usize) -> Option<&'static str> {
     }
 }
 
-/// A list of words, kept once: the editor reads the same source code again after every keystroke.
+/// Interns a list of strings. Equal lists are shared, because the editor parses the same source code again
+/// after every keystroke.
 pub(crate) fn words(texts: &[impl AsRef<str>]) -> &'static [&'static str] {
     static LISTS: Mutex<Vec<&[&str]>> = Mutex::new(Vec::new());
     let list: Vec<&str> = texts.iter().map(|text| word(text.as_ref())).collect();
@@ -51,7 +54,7 @@ pub(crate) fn words(texts: &[impl AsRef<str>]) -> &'static [&'static str] {
     lists[place]
 }
 
-/// The lists of a descriptor that is about to be kept.
+/// The owned lists of a descriptor that is about to be interned.
 pub struct Lists {
     pub messages: Vec<MessageKind>,
     pub timers: Vec<TimerKind>,
@@ -62,7 +65,7 @@ pub struct Lists {
     pub operations: Vec<OperationKind>,
 }
 
-/// A descriptor with these lists, kept.
+/// Interns a descriptor with these lists.
 pub fn descriptor(descriptor: Descriptor, lists: Lists) -> &'static Descriptor {
     let Lists { messages, timers, commands, rules, invariants, settings, operations } = lists;
     let mut descriptors = SHEETS.lock().unwrap_or_else(PoisonError::into_inner);

@@ -34,11 +34,12 @@ use crate::protocol::{Definition, Descriptor, Fault, Protocol, Source};
 use crate::world::{Config, SetupError, World};
 use stdx::{Phrase, Say};
 
-/// A protocol by name.
+/// A protocol's entry in the registry.
 #[derive(Clone, Copy)]
 pub struct Entry {
     id: &'static str,
-    /// A function rather than the descriptor itself: its words come with the protocol's code.
+    /// Returns the descriptor. It is a function so that the descriptor's texts are loaded lazily, with the
+    /// protocol's code.
     descriptor: fn() -> &'static Descriptor,
     machine: &'static dyn Machine,
 }
@@ -49,8 +50,8 @@ impl Entry {
         self.id
     }
 
-    /// The protocol's description. Its code must be there; natively it always is, and in the page
-    /// whoever makes a scenario asks [`Entry::ready`] before.
+    /// The protocol's descriptor. The protocol's code must be loaded: natively it always is, and in the
+    /// browser the code that creates a scenario calls [`Entry::ready`] first.
     pub fn descriptor(&self) -> &'static Descriptor {
         (self.descriptor)()
     }
@@ -67,10 +68,10 @@ impl Entry {
         Entry { machine: native.unwrap_or(self.machine), ..self }
     }
 
-    /// Makes sure that the protocol's code is there.
+    /// Checks that the protocol's code is loaded.
     ///
     /// # Errors
-    /// It is not; what is missing has been noted.
+    /// The code is not loaded. The missing module has then been recorded.
     pub fn ready(&self) -> Result<(), SetupError> {
         if self.is_loaded() { Ok(()) } else { Err(SetupError::NotLoaded(self.id)) }
     }
@@ -89,12 +90,13 @@ impl Entry {
         World::new(descriptor, self.machine, config)
     }
 
-    /// Reads a text that defines a protocol; `None` where this one is defined in code.
+    /// Parses the source code of a user-defined protocol; `None` if this protocol is built in.
     pub fn define(&self, source: Source<'_>) -> Option<Result<Definition, Fault>> {
         self.machine.define(source)
     }
 
-    /// The text of a scenario that brings none, where texts define this protocol.
+    /// For a user-defined protocol, the default definition, used when a scenario has no source code of its
+    /// own.
     pub(crate) fn usual(&self) -> Option<Definition> {
         self.define(Source::Usual)?.ok()
     }
@@ -112,7 +114,8 @@ impl Entry {
         find(self.id).is_some_and(|(place, _)| lazy_modules::is_loaded(place))
     }
 
-    /// True if the arithmetic holds on which safety rests.
+    /// True if all the formulas on which the protocol's safety depends, such as quorum intersection, hold for
+    /// these settings.
     pub fn is_sound(&self, nodes: u16, settings: &[u32]) -> bool {
         self.machine.formulas(nodes, settings).iter().all(|formula| formula.holds)
     }
@@ -129,7 +132,8 @@ impl Entry {
 /// All protocols. Append only: links hold the index.
 pub const REGISTRY: &[Entry] = &ENTRIES;
 
-/// A value with a name, by which xtask/splitter finds where the protocols' own code begins.
+/// The registry's entries. This is a named static so that xtask/splitter can find where each protocol's own
+/// code begins.
 static ENTRIES: [Entry; 15] = [
     entry::<raft::Raft>(),
     entry::<abd::Abd>(),
@@ -160,18 +164,19 @@ fn descriptor_of<P: Protocol>() -> &'static Descriptor {
     P::descriptor()
 }
 
-/// The name of the protocol that a scenario's own text defines.
+/// The id of the protocol that is defined by Python source code in the scenario.
 pub const PYTHON: &str = python::Python::DESCRIPTOR.id;
 
-/// The place and entry of a protocol in [`REGISTRY`].
+/// The index and entry of a protocol in [`REGISTRY`].
 pub fn find(id: &str) -> Option<(u8, Entry)> {
     let place = REGISTRY.iter().position(|entry| entry.id == id)?;
     Some((place as u8, REGISTRY[place]))
 }
 
-/// The protocol's own words for the step that led to a world.
+/// The protocol's own description of the step that led to `world`.
 pub(crate) fn wording(world: &World, step: &NodeStep<'_>) -> Option<Wording> {
-    // Whatever the registry reaches is in the protocol's own module, and Raft's is part of the first load.
+    // Raft's wording is called directly: code reached through the registry goes into the protocol's own
+    // WebAssembly module, and Raft's is part of the page's first load.
     if world.config().definition.is_none()
         && world.descriptor().id == const { raft::Raft::DESCRIPTOR.id }
     {

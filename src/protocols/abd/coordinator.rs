@@ -1,5 +1,5 @@
-//! The coordinator: the query phase, the store phase, and asking again (ABD §3;
-//! LS). An operation belongs to the node that the client asked, and is lost with it.
+//! The coordinator: the query phase, the store phase, and retransmission (ABD §3; LS). An operation belongs
+//! to the node that received the client's request, and is lost if that node crashes.
 
 use std::cmp::Ordering;
 
@@ -14,10 +14,10 @@ use crate::protocol::{Answer, Context, Request};
 
 type Ctx<'a> = Context<'a, Abd>;
 
-/// The node that writes where only one does.
+/// The only node that may write in single-writer mode.
 const SINGLE_WRITER: NodeId = NodeId(0);
 
-/// A client asks; `is_repeated` where it asked another node first.
+/// Handles a client's request. `is_repeated` is true if the client sent it to another node first.
 pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request, is_repeated: bool) {
     let is_same = |operation: &Operation| Put::of(&operation.request) == Put::of(request);
     if node.operations.iter().any(is_same) {
@@ -28,7 +28,8 @@ pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request, is_
         operation::Operation::Put { value, .. } => {
             on_put(context, node, request, value, is_repeated);
         }
-        // No register can do more: it would solve consensus. The world lets nobody ask.
+        // A register supports only get and put: more would solve consensus. The simulator rejects such
+        // requests before they get here.
         _ => {
             debug_assert!(false, "only what the descriptor offers is asked");
         }
@@ -49,15 +50,15 @@ fn on_put(
     if !has_one_writer && context.enforces(rules::WRITE_QUERIES_FIRST) {
         return begin_query(context, node, request, is_repeated);
     }
-    // The single writer made every tag there is, and its own copy has the last of them.
+    // The single writer created every tag, so its own copy has the highest one.
     let highest = node.disk.registers.get(request.operation.key()).map(|version| version.tag);
     let known = node.disk.puts.get(&request.session).copied();
-    // All puts are the single writer's, whomever the client asked first.
+    // The single writer handles all puts, so it does not matter which node the client tried first.
     let operation = begin(context, node, request, is_repeated && !has_one_writer);
     begin_write(context, node, operation, value, highest, known);
 }
 
-/// A new operation; its first phase is still to be chosen.
+/// Creates an operation. The caller still has to choose its first phase.
 fn begin(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -75,7 +76,7 @@ fn begin(
     }
 }
 
-/// Asks all what they hold, this node first.
+/// Starts the query phase: reads this node's own copy, then asks all other nodes for theirs.
 fn begin_query(context: &mut Ctx<'_>, node: &mut Node, request: &Request, is_repeated: bool) {
     let mut operation = begin(context, node, request, is_repeated);
     let highest = node.disk.registers.get(request.operation.key()).cloned();
@@ -85,7 +86,7 @@ fn begin_query(context: &mut Ctx<'_>, node: &mut Node, request: &Request, is_rep
     go_on_with(context, node, operation);
 }
 
-/// An answer to a query. Answers to phases that are over come to nobody.
+/// Handles a reply to a query. Replies to phases that have ended are ignored.
 pub fn on_query_reply(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -110,7 +111,7 @@ pub fn on_query_reply(
     go_on_with(context, node, operation);
 }
 
-/// A replica has what was sent.
+/// Handles a replica's acknowledgement of a `Store` message.
 pub fn on_store_reply(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, round: Round) {
     let Some(mut operation) = take(node, round) else { return };
     operation.heard.insert(from);
@@ -122,7 +123,7 @@ fn take(node: &mut Node, round: Round) -> Option<Operation> {
     Some(node.operations.remove(place))
 }
 
-/// Ends the operation's phase where enough nodes have answered; else it goes on waiting.
+/// Ends the operation's current phase if enough nodes have replied; otherwise the operation keeps waiting.
 fn go_on_with(context: &mut Ctx<'_>, node: &mut Node, operation: Operation) {
     let (query, store) = Quorum::of_query_and_store(context);
     let heard = operation.heard.len();
@@ -169,8 +170,8 @@ fn finish_query(
         (_, None) => answer(context, node, &operation, None, Outcome::Absent),
         (_, Some(version)) => {
             let outcome = Outcome::Found(version.value.clone());
-            // Others may not have the value yet: unless they have it before the client, another
-            // client may read an older one afterwards.
+            // Other replicas may not have the value yet. Unless it is written back before the client gets it,
+            // another client may read an older value afterwards.
             if context.enforces(rules::READ_WRITE_BACK) {
                 begin_store(context, node, operation, version, outcome);
             } else {
@@ -180,8 +181,9 @@ fn finish_query(
     }
 }
 
-/// Chooses the tag of a write: above all that was found, or the one that this put has already. Two
-/// coordinators would choose two, so a put's first tag is chosen where the client asked first.
+/// Chooses the tag of a write: the tag that this put already has, or else one higher than all that were
+/// found. Two coordinators would choose different tags, so only the node that the client tried first may give
+/// a put its first tag.
 fn begin_write(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -193,7 +195,7 @@ fn begin_write(
     let put = Put::of(&operation.request);
     if let Some(known) = known {
         match known.sequence.cmp(&put.sequence) {
-            // The client asked this long ago, was answered, and has asked for something else since.
+            // The request is an old duplicate: the client has had its answer and has sent a later put since.
             Ordering::Greater if context.enforces(rules::REPEATED_PUT_KEEPS_ITS_TAG) => {
                 return rest(context, node);
             }
@@ -206,10 +208,11 @@ fn begin_write(
     }
     let is_unknown = known.is_none_or(|known| known.sequence < put.sequence);
     if operation.is_repeated && is_unknown && context.enforces(rules::FIRST_ASKED_GIVES_THE_TAG) {
-        // The first may be giving it a tag just now. The client asks again, there too.
+        // The node that the client tried first may be assigning the put a tag right now. Drop the request:
+        // the client will retry, also at that node.
         return rest(context, node);
     }
-    // This node may have made another tag since it was asked.
+    // This node may have created another tag since the request arrived.
     let own = node.disk.registers.get(operation.request.operation.key());
     let counter =
         highest.map_or(0, |tag| tag.counter).max(own.map_or(0, |own| own.tag.counter)) + 1;
@@ -218,7 +221,7 @@ fn begin_write(
     begin_store(context, node, operation, version, Outcome::Done);
 }
 
-/// Brings a version to a quorum, this node first.
+/// Starts the store phase, which writes a version to a quorum, beginning with this node.
 fn begin_store(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -243,7 +246,8 @@ fn answer(
 ) {
     let (_, store) = Quorum::of_query_and_store(context);
     let stored_on = store.size(context.rules);
-    // Registers share no order in which the answer would have a place.
+    // `as_of` is 0 because there is no common order of operations across registers, and so no index to
+    // report.
     context.reply(&operation.request, Answer::Done { outcome: outcome.clone(), as_of: 0 });
     let request = operation.request.clone();
     let number = operation.number;
@@ -251,7 +255,7 @@ fn answer(
     rest(context, node);
 }
 
-/// Nothing to ask again where no operation is open.
+/// Stops the retransmission timer if no operation is in progress.
 fn rest(context: &mut Ctx<'_>, node: &Node) {
     if node.operations.is_empty() {
         context.disarm(RETRANSMIT);
@@ -263,7 +267,8 @@ fn arm(context: &mut Ctx<'_>) {
     context.arm(RETRANSMIT, wait_ms, wait_ms);
 }
 
-/// Messages or answers may be lost: asks again whoever has not answered.
+/// Resends each operation's message to the nodes that have not replied, since messages or replies may have
+/// been lost.
 pub fn on_retransmit_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     for operation in &node.operations {
         let message = message(operation);

@@ -69,7 +69,8 @@ fn latest(seen: &Seen<'_>, key: &Text) -> NodeSet {
     seen.ids().filter(|id| highest.is_some() && tag(*id) == highest).collect()
 }
 
-/// The bar and the tally of each round that a node coordinates. Each operation has its own slot.
+/// The timeline marks (a bar and a count of replies) of each round that a node coordinates. Each operation
+/// has its own slot.
 fn round_marks(seen: &Seen<'_>, id: NodeId) -> Vec<LaneMark> {
     let mut marks = Vec::new();
     for round in open(&seen.local(id)) {
@@ -88,7 +89,8 @@ fn round_marks(seen: &Seen<'_>, id: NodeId) -> Vec<LaneMark> {
     marks
 }
 
-/// On a node's lane: the rounds that it coordinates, and each value that it stores.
+/// The marks added to the nodes' timeline lanes: the rounds that a node coordinates, and each value that it
+/// stores.
 pub fn lane_additions(seen: &Seen<'_>) -> LaneAdditions {
     let (before, mut marks) = (seen.before(), Vec::new());
     for id in seen.ids() {
@@ -117,8 +119,8 @@ pub fn lane_additions(seen: &Seen<'_>) -> LaneAdditions {
     LaneAdditions { marks, ..LaneAdditions::default() }
 }
 
-/// While no write has followed the latest read: those of its query's quorum that were also in the quorum
-/// which stored the last write of its key.
+/// The nodes that were both in the query quorum of the latest read and in the quorum that stored the last
+/// write of its key. `None` once a write has followed that read.
 fn in_both_quorums(rounds: &[Round<'_>]) -> Option<NodeSet> {
     let mut reads = rounds.iter().take_while(|it| it.operation.is_read());
     let read = reads.find(|it| it.reads).filter(|it| !it.is_open)?;
@@ -131,7 +133,7 @@ fn in_both_quorums(rounds: &[Round<'_>]) -> Option<NodeSet> {
     Some(read.answered_by.intersection(write.answered_by))
 }
 
-/// The answers that a node needs in a query, or in a store.
+/// The number of replies that a node needs in a query phase (if `reads`) or in a store phase.
 fn needed(local: &LocalState<'_, Abd>, reads: bool) -> u32 {
     let (query, store) = Quorum::of(local.owner.nodes, local.owner.settings);
     if reads { query } else { store }.size(local.rules)
@@ -150,7 +152,7 @@ fn open<'a>(local: &LocalState<'a, Abd>) -> Vec<Round<'a>> {
     rounds
 }
 
-/// The open rounds, then those that have ended, from the latest back.
+/// The rounds in progress, followed by those that have ended, latest first.
 fn rounds<'a>(seen: &Seen<'a>) -> Vec<Round<'a>> {
     let mut rounds: Vec<Round<'a>> = seen.ids().flat_map(|id| open(&seen.local(id))).collect();
     for (before, after, id) in seen.changes() {
@@ -159,7 +161,7 @@ fn rounds<'a>(seen: &Seen<'a>) -> Vec<Round<'a>> {
         let is_among = |all: &[Round<'_>], number, reads| {
             all.iter().any(|round| (round.number, round.reads) == (number, reads))
         };
-        // A store that needs nobody else ends in the step in which it begins.
+        // A store phase that needs no other node's reply ends in the step in which it begins.
         if let Some(answer) = &node.answered
             && earlier.answered.as_ref().is_none_or(|earlier| earlier.number != answer.number)
             && !is_among(&waited, answer.number, false)

@@ -1,13 +1,13 @@
-//! Invariants of all registers together, checked after every action against history variables
-//! that no handler sees; each violation says in words why it is one.
+//! Invariants of all registers together, checked after every action against history variables that no handler
+//! sees; each violation comes with an explanation.
 //!
-//! *Atomicity by tags.* Tags order a register's operations: a write by the tag it gives, a read just
-//! after the write whose tag it sees. Such an order makes the register atomic if no operation that
-//! begins after another was answered has a lower tag, and a write has a higher one (LS). An
-//! operation is taken to last from the moment its coordinator gets the request to the moment it
-//! answers. That is within the time that the client waits, so operations that follow each other for
-//! clients follow each other here too: whatever a client could notice is noticed. An attempt that
-//! gives a put the tag it has already is part of the operation that first gave it, and not compared.
+//! *Atomicity by tags.* Tags order a register's operations: a write by the tag it gives, a read just after
+//! the write whose tag it sees. Such an order makes the register atomic if no operation that begins after
+//! another was answered has a lower tag, and a write has a higher one (LS). An operation is taken to last
+//! from the moment its coordinator gets the request to the moment it answers. That is within the time that
+//! the client waits, so operations that follow each other for clients follow each other here too: every
+//! violation that a client could notice is detected. A retry that gives a put the tag it already has counts
+//! as part of the operation that first assigned the tag, and is not checked again.
 
 use super::Abd;
 use super::state::{Answered, Node, Phase, Put, Tag, Version};
@@ -23,7 +23,7 @@ const ONE_VALUE_PER_TAG: u8 = 2;
 const DURABLE_ACKNOWLEDGED: u8 = 3;
 const ONE_TAG_PER_PUT: u8 = 4;
 
-/// All invariants, in the order of the numbers above.
+/// All invariants, in the order of their index constants.
 pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "atomicity",
@@ -60,32 +60,34 @@ pub struct Ghost {
     held: SortedMap<(NodeId, Text), Tag>,
     /// The first value seen on a disk for each tag, as tags are compared.
     values: SortedMap<(Text, (u64, NodeId)), Text>,
-    /// For each operation under way, by coordinator and number: what was known when it began.
+    /// For each operation in progress, by coordinator and number: the tags that had been returned to clients
+    /// when it began.
     begun: SortedMap<(NodeId, u32), Beginning>,
-    /// To which put each tag was given.
+    /// The put to which each tag of each register was assigned.
     given: SortedMap<(Text, Tag), Put>,
-    /// Answers that coordinators have given while their disks are held: nobody was told of them yet.
+    /// Replies that coordinators have produced while their disk writes are delayed. No client has received
+    /// them yet.
     withheld: Vec<(NodeId, Answered)>,
-    /// The highest tag that was answered for each register.
+    /// For each register, the highest tag of any completed operation.
     answered: SortedMap<Text, Tag>,
-    /// The tag by which each put was first answered, or seen by a read.
+    /// The tag with which each put was first acknowledged, or first seen by a read.
     settled: SortedMap<Put, Tag>,
     /// The highest acknowledged write of each register, and on how many disks it must be.
     acknowledged: SortedMap<Text, (Tag, u32)>,
 }
 
-/// The answers that had been given when an operation began.
+/// The tags of the operations that had completed when an operation began.
 #[derive(Clone, Copy, Debug, Hash)]
 struct Beginning {
-    /// The highest tag of its register.
+    /// The highest tag of any completed operation on the same register.
     floor: Option<Tag>,
-    /// The tag of the same put, at an earlier attempt.
+    /// The tag that the same put had at an earlier attempt.
     settled: Option<Tag>,
 }
 
 type Report<'a> = &'a mut dyn FnMut(u8, Phrase);
 
-/// Looks at the cluster after `touched` changed.
+/// Updates the history variables and checks the invariants after the node `touched` has changed.
 pub fn observe(ghost: &mut Ghost, cluster: &Cluster<'_, Abd>, touched: NodeId, report: Report<'_>) {
     check_disk(ghost, cluster, touched, report);
     match cluster.node(touched) {
@@ -99,7 +101,7 @@ pub fn observe(ghost: &mut Ghost, cluster: &Cluster<'_, Abd>, touched: NodeId, r
 }
 
 fn check_disk(ghost: &mut Ghost, cluster: &Cluster<'_, Abd>, id: NodeId, report: Report<'_>) {
-    // Only what is on the disk: a tag that never got there was told to nobody.
+    // Only the disk counts: a tag that never reached the disk was not sent to anybody.
     let registers = &cluster.disk(id).registers;
     for ((_, key), before) in ghost.held.iter().filter(|((node, _), _)| *node == id) {
         let now = registers.get(key).map(|version| version.tag);
@@ -178,7 +180,8 @@ fn beginning(ghost: &Ghost, request: &Request) -> Beginning {
     }
 }
 
-/// A write has its tag: a new one must be above all that was answered before it began.
+/// Checks the tag of a write: a new tag must be higher than those of all operations that completed before the
+/// write began.
 fn check_write(
     ghost: &mut Ghost,
     cluster: &Cluster<'_, Abd>,
@@ -250,7 +253,7 @@ fn check_answer(
     report: Report<'_>,
 ) {
     let request = &answered.request;
-    // An operation that needs nobody else begins and ends in one action.
+    // An operation that needs no other node's reply begins and ends in one action.
     let begun = ghost.begun.get(&(id, answered.number)).copied();
     let beginning = begun.unwrap_or_else(|| beginning(ghost, request));
     let tag = answered.version.as_ref().map(|version| version.tag);
@@ -278,11 +281,12 @@ fn check_answer(
     ghost.withheld.push((id, answered.clone()));
 }
 
-/// An answer leaves a node when what it wrote before is on its disk, and counts from then on.
+/// Counts a node's withheld replies as delivered once its earlier writes are on its disk, since only then do
+/// they leave the node.
 fn release(ghost: &mut Ghost, cluster: &Cluster<'_, Abd>, id: NodeId, node: &Node) {
     let (withheld, others): (Vec<_>, Vec<_>) =
         std::mem::take(&mut ghost.withheld).into_iter().partition(|(coordinator, _)| {
-            // A node's disk is behind its memory only while it is held.
+            // A node's disk lags behind its memory only while its disk writes are delayed.
             *coordinator == id && *cluster.disk(id) == node.disk
         });
     ghost.withheld = others;

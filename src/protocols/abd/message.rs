@@ -9,36 +9,37 @@ use stdx::phrase;
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// "What do you hold?"
+    /// Asks a replica for its version of a register.
     Query {
-        /// The phase that asks.
+        /// The round (one phase of one operation) that sends the query.
         round: Round,
         /// The register asked about.
         key: Text,
-        /// For a put: its session, about whose last put the coordinator asks as well.
+        /// For a put: its client session. The replica also reports the last put that it knows of that
+        /// session.
         session: Option<u32>,
     },
     /// The answer to `Query`.
     QueryReply {
-        /// The phase answered.
+        /// The round that this reply belongs to.
         round: Round,
         /// The replica's version; none where the register was never written.
         version: Option<Version>,
-        /// The session as the replica remembers it.
+        /// The last put that the replica knows of the queried session.
         known: Option<Known>,
     },
-    /// "Keep this, unless you hold a higher tag."
+    /// Asks a replica to store a version, unless it holds a higher tag.
     Store {
-        /// The phase that asks.
+        /// The round (one phase of one operation) that sends the version.
         round: Round,
         /// The register.
         key: Text,
         /// Its tag and value.
         version: Version,
     },
-    /// The replica holds that tag now, or a higher one.
+    /// Acknowledges a `Store`: the replica now holds that tag or a higher one.
     StoreReply {
-        /// The phase answered.
+        /// The round that this reply belongs to.
         round: Round,
     },
 }
@@ -72,7 +73,7 @@ impl Message {
         }
     }
 
-    /// The message in words.
+    /// The human-readable label of the message.
     pub fn label(&self) -> MessageLabel {
         let (short, fields) = match self {
             Message::Query { round, key, .. } => {

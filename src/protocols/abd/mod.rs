@@ -1,48 +1,48 @@
-//! ABD: atomic registers by messages, without a leader and without consensus.
+//! ABD: atomic registers by message passing, without a leader and without consensus.
 //!
-//! **Problem.** Several nodes hold copies of registers, one for each key, so that reading and
-//! writing them looks like one register that never fails, although messages are lost, copied,
-//! delayed and overtaken, any minority is crashed, and nodes come back with nothing but their disks.
+//! **Problem.** Several nodes hold copies of registers, one for each key, so that reading and writing them
+//! looks like one register that never fails, although messages are lost, duplicated, delayed and reordered,
+//! any minority is crashed, and nodes come back with nothing but their disks.
 //!
-//! **Roles.** All nodes are alike. As a *replica* a node holds, for each key, a value and its *tag*:
-//! a counter and the writer's id. As a *coordinator* it carries out a client's operation; every node
-//! may, several at a time, and none waits for another.
+//! **Roles.** All nodes are alike. As a *replica* a node holds, for each key, a value and its *tag*: a
+//! counter and the writer's id. As a *coordinator* it carries out a client's operation; every node may,
+//! several at a time, and none waits for another.
 //!
-//! **Phases.** [`coordinator`]: in the *query* phase the coordinator asks all for their tag and
-//! value and waits for a majority; in the *store* phase it sends a tag and a value to all and waits
-//! until a majority has them. A write queries for the highest tag and stores a higher one. A read
-//! queries for the highest tag and stores just that (it *writes back* what it is about to answer).
-//! With a single writer, n1, a write needs no query: the writer's own copy has its last tag.
-//! [`replica`] answers queries and keeps whatever has the higher tag.
+//! **Phases.** [`coordinator`]: in the *query* phase the coordinator asks all for their tag and value and
+//! waits for a majority; in the *store* phase it sends a tag and a value to all and waits until a majority
+//! has them. A write queries for the highest tag and stores a higher one. A read queries for the highest tag
+//! and stores just that (it *writes back* what it is about to answer). With a single writer, n1, a write
+//! needs no query: the writer's own copy has its last tag. [`replica`] answers queries and keeps whatever has
+//! the higher tag.
 //!
-//! **Why it is safe**, in one breath: before an operation is answered its tag is on a majority of
-//! disks, replicas only ever go up, and the next operation's query meets that majority in some node;
-//! so it sees no lower tag, a write goes above it, and operations ordered by tag are ordered as they
-//! happened. Each sentence that this needs is one of [`rules::RULES`].
+//! **Why it is safe**, in short: before an operation is answered its tag is on a majority of disks, a
+//! replica's tag never decreases, and the next operation's query intersects that majority; so it sees no
+//! lower tag, a write goes above it, and operations ordered by tag are ordered as they happened. Each
+//! condition that this argument needs is one of [`rules::RULES`].
 //!
-//! **What it cannot do.** A register has consensus number one: no append and no compare-and-set can
-//! be made of it, whatever the number of messages (Herlihy 1991). Only `get` and `put` are offered.
+//! **What it cannot do.** A register has consensus number one: no append and no compare-and-set can be made
+//! of it, whatever the number of messages (Herlihy 1991). Only `get` and `put` are offered.
 //!
-//! **A coordinator that crashes** in the middle of a write leaves the write open: some replicas may
-//! have it, and it takes effect when, and if, a read or a later attempt finds it. Coordinators keep
-//! nothing but what they hold as replicas and a durable count of starts, which tells answers to
-//! an earlier life from answers to this one.
+//! **A coordinator that crashes** in the middle of a write leaves the write open: some replicas may have it,
+//! and it takes effect when, and if, a read or a later attempt finds it. Coordinators keep nothing but what
+//! they hold as replicas and a durable count of their starts, which distinguishes replies to messages sent
+//! before a crash from current ones.
 //!
-//! **A put that a client repeats** may reach another coordinator. With a tag from each the put would
-//! take effect twice, its value coming back after a newer one. In the paper each writer is its own
-//! coordinator, and one that crashes never goes on, so the question does not arise. Here a put has its
-//! tag from the node that the client asked first; the client says of a repeated put that it is one.
-//! Each replica remembers the tag of the last put of each session, so that another coordinator that
-//! meets the tag in its query can finish the put with it. One that does not leaves the put alone, for
-//! the first may be giving it a tag just now: a put whose first node crashed before anybody in reach
-//! heard of the tag waits until that node is back, or until the client gives up. To choose one tag
-//! among several coordinators and wait for none of them would be consensus.
+//! **A put that a client repeats** may reach another coordinator. With a tag from each the put would take
+//! effect twice, its value coming back after a newer one. In the paper each writer is its own coordinator,
+//! and one that crashes never goes on, so the question does not arise. Here a put has its tag from the node
+//! that the client asked first; the client marks a repeated put as such. Each replica remembers the tag of
+//! the last put of each session, so that another coordinator that finds the tag in its query can finish the
+//! put with it. A coordinator that does not find it drops the put, because the first node may be assigning it
+//! a tag right now: a put whose first node crashed before any reachable node heard of the tag waits until
+//! that node is back, or until the client gives up. To choose one tag among several coordinators and wait for
+//! none of them would be consensus.
 //!
 //! **Left out.** A read could skip its second phase where all of its majority agree; it never does.
 //!
-//! **Source.** Attiya, Bar-Noy and Dolev, *Sharing Memory Robustly in Message-Passing Systems*,
-//! JACM 42(1), 1995 ("ABD"); Lynch and Shvartsman, *Robust Emulation of Shared Memory Using
-//! Dynamic Quorum-Acknowledged Broadcasts*, FTCS 1997 ("LS"), for many writers and for quorums.
+//! **Source.** Attiya, Bar-Noy and Dolev, *Sharing Memory Robustly in Message-Passing Systems*, JACM 42(1),
+//! 1995 ("ABD"); Lynch and Shvartsman, *Robust Emulation of Shared Memory Using Dynamic Quorum-Acknowledged
+//! Broadcasts*, FTCS 1997 ("LS"), for many writers and for quorums.
 
 mod coordinator;
 mod figure;
@@ -73,7 +73,7 @@ use crate::protocol::{
 };
 use stdx::Phrase;
 
-/// A coordinator asks again whoever has not answered.
+/// The timer on which a coordinator resends its messages to the nodes that have not replied.
 pub const RETRANSMIT: TimerId = TimerId(0);
 
 /// The protocol; all that varies is in the scenario's rules and settings.
@@ -102,8 +102,8 @@ static DESCRIPTOR: Descriptor = Descriptor {
     operations: &[GET, PUT],
 };
 
-/// Replicas compare tags and store values. They are not alike: a tag names the writer, and of two
-/// tags with one number the higher name wins.
+/// ABD's symmetry: values are interchangeable, because replicas only store them and compare tags. Nodes are
+/// not: a tag contains the writer's id, and the higher id breaks a tie between equal counters.
 struct Values;
 
 impl Symmetry<Abd> for Values {
@@ -185,9 +185,10 @@ impl Protocol for Abd {
 
     fn waits_for_disk(&self, message: &Message, rules: RuleSet) -> bool {
         match message {
-            // It depends on nothing that was written.
+            // A query does not depend on anything that was written to disk.
             Message::Query { .. } => false,
-            // A tag that was told of must not be forgotten: it could be given away again.
+            // A tag must be durable before another node learns of it, or it could be assigned again after a
+            // crash.
             Message::QueryReply { .. } | Message::Store { .. } | Message::StoreReply { .. } => {
                 rules.contains(rules::DURABLE_TAG_AND_VALUE)
             }
@@ -196,11 +197,11 @@ impl Protocol for Abd {
 
     fn is_dead(&self, node: &Node, message: &Message, _: RuleSet) -> bool {
         match message {
-            // Rounds are never numbered twice: one that is over is over for ever.
+            // Round numbers are never reused, so a reply to a round that has ended can never matter again.
             Message::QueryReply { round, .. } | Message::StoreReply { round } => {
                 !node.operations.iter().any(|operation| operation.round == *round)
             }
-            // These are always answered.
+            // Requests are never obsolete, because a replica always replies to them.
             Message::Query { .. } | Message::Store { .. } => false,
         }
     }
@@ -275,7 +276,7 @@ impl Protocol for Abd {
         rules::formulas(nodes, settings)
     }
 
-    /// `3.n1:x=old …`: for each key a tag and a value.
+    /// Parses an initial disk such as `3.n1:x=old …`, which gives a tag and a value for each key.
     fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Disk, Phrase> {
         const FORM: &str = "COUNTER.NODE:KEY=VALUE …, such as 3.n1:x=old";
         let mut disk = Disk::default();
@@ -283,7 +284,7 @@ impl Protocol for Abd {
             let (tag, rest) = word.split_once(':').ok_or(FORM)?;
             let (key, value) = rest.split_once('=').ok_or(FORM)?;
             let (counter, writer) = tag.split_once('.').ok_or(FORM)?;
-            // A bound far from the type's end: counters are counted up from here.
+            // Parsed as `u32`, so that incrementing the `u64` counter cannot overflow.
             let counter = counter.parse::<u32>().ok().filter(|counter| *counter > 0).ok_or(FORM)?;
             operation::Operation::parse(&["put", key, value])?;
             let writer = NodeId::from_name(writer, nodes).ok_or(FORM)?;

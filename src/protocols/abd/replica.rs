@@ -1,5 +1,5 @@
-//! The replica, which every node is: it tells what it holds, and keeps what has the higher tag
-//! (ABD; LS). Nothing here remembers who asked, so a repeated message does no harm.
+//! The replica role, which every node has: it reports its version of a register, and keeps the version with
+//! the higher tag (ABD; LS). It keeps no state about coordinators, so a duplicated message does no harm.
 
 use super::message::Message;
 use super::state::{Disk, Known, Node, Round, Tag, Version};
@@ -16,11 +16,11 @@ pub fn is_higher(context: &mut Ctx<'_>, tag: Tag, than: Option<Tag>) -> bool {
     if tag.counter != than.counter {
         return tag.counter > than.counter;
     }
-    // Two writers that met the same highest tag made the same counter of it.
+    // Two writers that saw the same highest tag chose the same counter, so the writer's id breaks the tie.
     tag.writer > than.writer && context.enforces(rules::TIE_BROKEN_BY_WRITER_ID)
 }
 
-/// A coordinator asks what this node holds.
+/// Replies to a coordinator's query with this node's version of the register.
 pub fn on_query(
     context: &mut Ctx<'_>,
     node: &Node,
@@ -34,8 +34,8 @@ pub fn on_query(
     context.send(from, Message::QueryReply { round, version, known });
 }
 
-/// A coordinator sends a version to keep. It is acknowledged even where a higher one is kept: what
-/// was stored is then followed, not missing.
+/// Handles a `Store` message. It is acknowledged even if the replica keeps a higher tag: the version then
+/// counts as overwritten, not as missing.
 pub fn on_store(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -66,7 +66,8 @@ pub fn keep(context: &mut Ctx<'_>, disk: &mut Disk, key: &Text, version: &Versio
     disk.puts.insert(put.session, later(earlier, known));
 }
 
-/// Of two memories of a session, the one of the later put; of the same put the higher tag.
+/// Of two records of a session's last put, returns the one of the later put, or the one with the higher tag
+/// if both are of the same put.
 pub fn later(earlier: Option<Known>, known: Known) -> Known {
     match earlier {
         Some(earlier) if (earlier.sequence, earlier.tag) >= (known.sequence, known.tag) => earlier,

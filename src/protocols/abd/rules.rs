@@ -51,7 +51,7 @@ rules! {
         protects ["one-tag-per-put"];
 }
 
-/// Only n1 writes.
+/// The value of the `WRITERS` setting with which only n1 writes.
 pub const WRITERS_SINGLE: u32 = 1;
 
 settings! {
@@ -68,20 +68,20 @@ settings! {
 /// The number of nodes that a phase must hear from, the coordinator included.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Quorum {
-    /// With the rule that quorums meet.
+    /// The size when the rule that quorums intersect is enforced.
     sound: u32,
-    /// Without it.
+    /// The size when that rule is switched off.
     unsound: u32,
 }
 
 impl Quorum {
-    /// Of a query and of a store: R and W. Where the settings do not meet, or say nothing,
-    /// majorities do.
+    /// The quorums of the query phase and the store phase (R and W). Majorities are used if the sizes are not
+    /// set, or if the configured quorums would not intersect.
     pub fn of_query_and_store(context: &Context<'_, Abd>) -> (Self, Self) {
         Self::of(context.node_count, context.settings)
     }
 
-    /// The same, outside a handler.
+    /// The query and store quorums for a cluster size and settings, for use outside a handler.
     pub fn of(nodes: u16, settings: &[u32]) -> (Self, Self) {
         let count = u32::from(nodes);
         let sized = |place: u8, default: u32| match settings[usize::from(place)] {
@@ -91,25 +91,25 @@ impl Quorum {
         let majority = count / 2 + 1;
         let (read, write) = (sized(READ_QUORUM, majority), sized(WRITE_QUORUM, majority));
         let (read, write) = if read + write > count { (read, write) } else { (majority, majority) };
-        // The half that is not a majority, where nobody says otherwise.
+        // With the rule off, the default size is half of the nodes, which is not a majority.
         let half = (count / 2).max(1);
         let query = Quorum { sound: read, unsound: sized(READ_QUORUM, half) };
         let store = Quorum { sound: write, unsound: sized(WRITE_QUORUM, half) };
         (query, store)
     }
 
-    /// True if so many are enough.
+    /// True if replies from `heard` nodes make a quorum.
     pub fn is_reached(self, context: &mut Context<'_, Abd>, heard: u32) -> bool {
         heard >= self.sound || (heard >= self.unsound && !context.enforces(MAJORITY_QUORUMS))
     }
 
-    /// The number that is enough.
+    /// The size of the quorum under these rules.
     pub fn size(self, rules: RuleSet) -> u32 {
         if rules.contains(MAJORITY_QUORUMS) { self.sound } else { self.sound.min(self.unsound) }
     }
 }
 
-/// A quorum that no cluster of this size has.
+/// An error message if a configured quorum is larger than the cluster.
 pub fn refuses(nodes: u16, settings: &[u32]) -> Option<Phrase> {
     [READ_QUORUM, WRITE_QUORUM]
         .into_iter()

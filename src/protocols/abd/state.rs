@@ -21,7 +21,8 @@ pub struct Tag {
 }
 
 impl Tag {
-    /// The tag as nodes compare it under these rules: without the tie-break, a counter alone.
+    /// The key by which nodes compare tags under these rules. Without the tie-break rule, only the counter
+    /// matters.
     pub fn compared(self, rules: RuleSet) -> (u64, NodeId) {
         let breaks_ties = rules.contains(rules::TIE_BROKEN_BY_WRITER_ID);
         (self.counter, if breaks_ties { self.writer } else { NodeId(0) })
@@ -46,7 +47,7 @@ pub struct Put {
 }
 
 impl Put {
-    /// The put that a request is.
+    /// The identity of the put in a request.
     pub fn of(request: &Request) -> Self {
         Put { session: request.session, sequence: request.sequence }
     }
@@ -59,7 +60,7 @@ pub struct Version {
     pub tag: Tag,
     /// The value.
     pub value: Text,
-    /// The put.
+    /// The put that wrote the value.
     pub put: Put,
 }
 
@@ -83,12 +84,12 @@ pub struct Disk {
     pub puts: SortedMap<u32, Known>,
 }
 
-/// Names one phase of one operation of one coordinator for ever.
+/// A unique id of one phase of one operation at a coordinator. It is never reused, even after a restart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Round {
     /// The number of times the coordinator had started.
     pub start: u32,
-    /// Counts its phases since then.
+    /// The number of the phase, counted since the coordinator last started.
     pub number: u32,
 }
 
@@ -110,22 +111,23 @@ pub struct Node {
 /// A client's operation at its coordinator.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation {
-    /// Counts the coordinator's operations since its start.
+    /// The number of the operation, counted since the coordinator last started.
     pub number: u32,
     /// The client's request.
     pub request: Request,
-    /// True if it is a put that the client had asked of another node first.
+    /// True if it is a put that the client sent to another node first.
     pub is_repeated: bool,
-    /// Its present phase.
+    /// The id of its current phase.
     pub round: Round,
     /// The nodes that have answered in this phase, the coordinator itself included.
     pub heard: NodeSet,
-    /// Its present activity.
+    /// Its current phase, with that phase's data.
     pub phase: Phase,
 }
 
 impl Hash for Operation {
-    /// Runs of before do not know of repeated puts: one that is none reads as it did then.
+    /// Hashes `is_repeated` only if it is true, so that runs without repeated puts keep their recorded
+    /// fingerprints.
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         (self.number, &self.request, self.round, self.heard, &self.phase).hash(hasher);
         if self.is_repeated {
@@ -137,14 +139,14 @@ impl Hash for Operation {
 /// The phase of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// It asks for the highest tag.
+    /// The coordinator asks the replicas for the highest tag.
     Query {
         /// The highest version met so far.
         highest: Option<Version>,
         /// For a put: the last put of its session that anyone remembers.
         known: Option<Known>,
     },
-    /// It brings a version to a quorum.
+    /// The coordinator writes a version to a quorum.
     Store {
         /// The version.
         version: Version,
@@ -153,7 +155,7 @@ pub enum Phase {
     },
 }
 
-/// An answer of a coordinator.
+/// An operation that a coordinator has completed, with its reply to the client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Answered {
     /// The operation's number since the coordinator's start.
@@ -175,7 +177,7 @@ impl Node {
         Node { disk, operations: Vec::new(), rounds: 0, begun: 0, answered: None }
     }
 
-    /// A name for the next phase.
+    /// Allocates the id of the next phase.
     pub fn next_round(&mut self) -> Round {
         self.rounds += 1;
         Round { start: self.disk.starts, number: self.rounds }

@@ -1,13 +1,13 @@
-//! The view of a node for a person.
+//! The human-readable view of a node's state.
 
 use super::state::{Disk, Node, Operation, Phase};
 use crate::model::view::{Field, NodeView, Shape};
 use stdx::phrase;
 
-/// The most registers that stand in the node itself.
+/// The maximum number of registers shown as badges on the node itself.
 const BADGES_MAX: usize = 1;
 
-/// A running node.
+/// The view of a running node.
 pub fn node_view(node: &Node) -> NodeView {
     let mut view = disk_fields(&node.disk);
     (view.role, view.shape) = if !node.operations.is_empty() {

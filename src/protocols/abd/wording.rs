@@ -1,4 +1,4 @@
-//! ABD's words for a step.
+//! The sentences that describe a step of ABD to the user.
 
 use super::rules::{self, Quorum};
 use super::state::{Operation, Phase};
@@ -60,14 +60,15 @@ fn needed(step: &NodeStep<'_>, operation: &Operation) -> u32 {
     quorum.size(step.after.rules(step.node))
 }
 
-/// An answer that counts. All answers that leave a phase open cite the same rule.
+/// Describes a reply that counts towards a quorum. Every reply after which the phase is still open cites the
+/// majority-quorum rule.
 fn answer(step: &NodeStep<'_>, before: &Operation, node: &Node) -> Wording {
     let wording = does(progress(step, Some(before), node, before.number));
     let is_open = node.operations.iter().any(|it| it.round == before.round);
     if is_open { wording.citing(rules::MAJORITY_QUORUMS) } else { wording }
 }
 
-/// The state of the operation with this number after the step.
+/// Describes the state, after the step, of the operation with this number.
 fn progress(step: &NodeStep<'_>, before: Option<&Operation>, node: &Node, number: u32) -> Phrase {
     let Some(operation) = node.operations.iter().find(|it| it.number == number) else {
         return match node.answered.as_ref().filter(|it| it.number == number) {

@@ -1,5 +1,5 @@
-//! The bank's desks: n1's register of transactions and of what clients were told, and a shard's
-//! queue of reads.
+//! The bank's client-facing state: n1's transaction counter and record of replies to clients, and each
+//! shard's queue of reads.
 
 use super::{COORDINATOR, Shard, Tx, shard_of};
 use crate::model::ids::NodeId;
@@ -7,7 +7,7 @@ use crate::model::operation::Outcome;
 use crate::protocol::{Answer, Context, Protocol, Request};
 use crate::protocols::store::Sessions;
 
-/// The data on n1's disk besides records.
+/// What n1 keeps on disk besides transaction records: the transaction counter and its replies to clients.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Register {
     /// The last number given to a transaction.
@@ -17,13 +17,14 @@ pub struct Register {
 }
 
 impl Register {
-    /// The state after n1 lost its disk: what clients were told is gone, but its numbers go on, as if the
-    /// new disk's serial number were part of them. Else shards would take a new transaction for an old one.
+    /// The state after n1 has lost its disk. The replies to clients are gone, but transaction numbering
+    /// continues, as if the numbers included the new disk's serial number. Otherwise shards would mistake a
+    /// new transaction for an old one.
     pub fn replaced(&self) -> Self {
         Register { last: self.last, ..Register::default() }
     }
 
-    /// A new number.
+    /// Allocates the next transaction number.
     pub fn new_number(&mut self) -> Tx {
         self.last += 1;
         Tx(self.last)
@@ -34,7 +35,7 @@ impl Register {
         self.answered.earlier(request).cloned().or_else(|| shard.outcome_of(request))
     }
 
-    /// Remembers what a client is told; whether it was not told before.
+    /// Records the outcome of a request for its client. Returns true if none was recorded before.
     pub fn settle(&mut self, request: &Request, outcome: &Outcome) -> bool {
         let is_new = self.answered.earlier(request).is_none();
         if is_new {
@@ -47,14 +48,14 @@ impl Register {
 /// The reads at a shard; a crash forgets them, and clients ask again.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Reads {
-    /// Those that wait for a lock.
+    /// The reads that wait for a lock to be released.
     pub waiting: Vec<Request>,
-    /// Those that were answered last.
+    /// The reads that were answered most recently.
     pub last: Vec<Request>,
 }
 
 impl Reads {
-    /// A client reads an account: it waits, or is answered.
+    /// Handles a read of an account: queues it if `waits`, or else returns its reply.
     pub fn ask(&mut self, shard: &Shard, request: &Request, waits: bool) -> Vec<(Request, Answer)> {
         if !waits {
             return self.answer(shard, vec![request.clone()]);

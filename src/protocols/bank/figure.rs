@@ -12,9 +12,9 @@ use crate::protocols::arrows;
 use crate::protocols::parts::{self, row};
 use stdx::{Phrase, Say, phrase};
 
-/// The tier of n1.
+/// The tier (row of tiles) in which the figure shows the coordinator n1.
 const COORDINATOR_TIER: u16 = 0;
-/// The tier of the shards.
+/// The tier (row of tiles) in which the figure shows the shards.
 const PARTICIPANTS_TIER: u16 = 1;
 
 /// The transaction that a tile shows: the oldest one that is undecided here, or else the last.
@@ -23,8 +23,9 @@ pub fn shown(shard: &Shard) -> Option<(Tx, &Record)> {
     shard.undecided().next().or_else(last)
 }
 
-/// The record on a participant's tile while the figure is about `focus`. An earlier outcome would read as
-/// that of `focus`, so it is shown only in the step that decides it, or if another shard contradicts it.
+/// The record that a participant's tile shows while the figure is about the transaction `focus`. The outcome
+/// of an earlier transaction would be mistaken for that of `focus`, so it is shown only in the step that
+/// decides it, or if another shard contradicts it.
 pub fn shown_during<'a>(
     focus: Option<Tx>,
     shard: &'a Shard,
@@ -54,7 +55,7 @@ pub fn focus(shards: &[&Shard], is_running: &dyn Fn(NodeId) -> bool) -> Option<T
     present(&counted.map(|(_, shard)| *shard).collect::<Vec<_>>()).or_else(|| present(shards))
 }
 
-/// A tile whose chip names its transaction.
+/// A node's tile, labelled with the transaction that it shows.
 pub fn tile(id: NodeId, tx: Option<Tx>, status: impl Say, parts: Vec<Part>) -> Tile {
     let tier = if id == super::COORDINATOR { COORDINATOR_TIER } else { PARTICIPANTS_TIER };
     let mut tile = parts::tile(id, tier, status, parts);
@@ -70,7 +71,7 @@ fn purpose(record: Option<&Record>) -> Phrase {
     request.map_or_else(|| "idle".into(), |request| in_words(&request.operation))
 }
 
-/// An operation as a status.
+/// An operation as text for a tile's status line.
 pub fn in_words(operation: &Operation) -> Phrase {
     match operation {
         Operation::Transfer { payer, payee, amount } => {
@@ -80,7 +81,7 @@ pub fn in_words(operation: &Operation) -> Phrase {
     }
 }
 
-/// How a transaction in this state has ended.
+/// The outcome of a transaction in this state, if it has ended.
 pub fn outcome(state: State) -> Option<Outcome> {
     match state {
         State::Committed => Some(Outcome::Success),
@@ -133,7 +134,7 @@ fn account(shard: &Shard, index: u64, name: &Text) -> StoredValue {
     }
 }
 
-/// The table of a shard's accounts. A scenario with many `keys` gets space for two.
+/// The table of a shard's accounts. A scenario with many `keys` gets space for two rows.
 pub fn accounts(shard: &Shard, keys: u64) -> Part {
     let rows = account_rows(shard);
     parts::table(if keys > 2 || rows.len() > 1 { 2 } else { 1 }, rows)
@@ -144,7 +145,7 @@ pub fn account_rows(shard: &Shard) -> Vec<Row> {
     let account = |name: &Text| match account(shard, 0, name) {
         value if value.is_absent => row(name, &value.note, value.colour, CellState::Locked),
         value if shard.lock_on(name).is_some() => value.row(CellState::Locked),
-        // Among rows, only a lock has a colour.
+        // In the table, only locked accounts are coloured.
         value => Row { colour: 0, note: "free".into(), ..value.row(CellState::Settled) },
     };
     let free = shard.accounts.keys().filter(|name| shard.lock_on(name).is_none());
@@ -179,7 +180,7 @@ fn present(shards: &[&Shard]) -> Option<Tx> {
     open.or_else(|| all().map(|(tx, _)| tx).max())
 }
 
-/// The state of the present transaction at the participants.
+/// A summary of the participants' states in the transaction that the figure is about.
 pub fn summary(shards: &[&Shard]) -> Phrase {
     let Some(tx) = present(shards) else { return "No participant has voted yet.".into() };
     let (mut committed, mut aborted, mut open) = <(NodeSet, NodeSet, NodeSet)>::default();

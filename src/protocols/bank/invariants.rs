@@ -1,6 +1,6 @@
-//! Invariants of the whole bank, whatever the commit protocol: checked after every action
-//! against history variables that no handler sees. Only what is on a disk counts: whatever never
-//! got there was told to nobody. Each violation says in words why it is one.
+//! Invariants of the whole bank, for any commit protocol. They are checked after every action against history
+//! variables that no handler sees. Only what is on a disk counts, because what never reached the disk was not
+//! sent to anybody. Each violation comes with an explanation.
 
 use super::{COORDINATOR, Reads, Shard, State, Tx};
 use crate::model::ids::{ClientId, NodeId, NodeSet};
@@ -9,7 +9,7 @@ use crate::protocol::{Answer, Invariant, Reply, Request};
 use stdx::sorted_map::{SortedMap, SortedSet};
 use stdx::{Phrase, phrase};
 
-/// The invariants of each of the three protocols, in the order of the numbers below.
+/// The invariants shared by the three commit protocols, in the order of their index constants.
 pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "atomic-commitment",
@@ -65,7 +65,7 @@ const ONCE: u8 = 7;
 /// History variables.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Ghost {
-    /// The money at the very beginning.
+    /// The sum of all balances at the start of the run.
     opening: Option<i64>,
     /// The last state of each transaction on each disk.
     seen: SortedMap<(NodeId, Tx), State>,
@@ -77,16 +77,17 @@ pub struct Ghost {
     requests: SortedMap<Tx, (u32, u32)>,
     /// The node that decided first, and its decision.
     outcomes: SortedMap<Tx, (NodeId, bool)>,
-    /// By which transaction each request was committed.
+    /// The transaction that committed each request.
     committed: SortedMap<(u32, u32), Tx>,
-    /// The money that each funding adds when it commits.
+    /// The money that each funding transaction (a `put` on an account) adds when it commits.
     funded: SortedMap<Tx, i64>,
 }
 
 type Report<'a> = &'a mut dyn FnMut(u8, Phrase);
 
 impl Ghost {
-    /// Looks at the disk of `id`, which may have changed. `disks` are those of all nodes.
+    /// Updates the history variables and checks the invariants for the disk of `id`, which may have changed.
+    /// `disks` are the disks of all nodes.
     pub fn look(&mut self, id: NodeId, disks: &[&Shard], report: Report<'_>) {
         if self.opening.is_none() {
             self.opening = Some(disks.iter().map(|shard| balances(shard)).sum());
@@ -119,7 +120,8 @@ impl Ghost {
         }
     }
 
-    /// Notes that `id` takes a transaction to be this request.
+    /// Records that node `id` associates `tx` with this request, and reports a violation if `tx` already
+    /// belongs to another request.
     pub fn begun(&mut self, id: NodeId, tx: Tx, request: &Request, report: Report<'_>) {
         let request_id = (request.session, request.sequence);
         let known = *self.requests.entry(tx).or_insert(request_id);
@@ -162,12 +164,13 @@ impl Ghost {
         }
     }
 
-    /// The participants of a transaction, as far as any disk has said.
+    /// The participants of a transaction, as far as they have been recorded on any disk.
     pub fn participants(&self, tx: Tx) -> NodeSet {
         self.participants.get(&tx).copied().unwrap_or_default()
     }
 
-    /// Nothing that a disk has said is taken back.
+    /// Checks that the disk of `id` has not reversed a decision, or lost a record that was past the `Begun`
+    /// state.
     fn check_forgotten(&mut self, id: NodeId, shard: &Shard, report: Report<'_>) {
         let all = (id, Tx(0))..=(id, Tx(u32::MAX));
         for ((_, tx), was) in self.seen.range(all) {
@@ -183,8 +186,8 @@ impl Ghost {
         self.seen.retain(|(node, tx), _| *node != id || !is_gone(*tx));
     }
 
-    /// The sum of all accounts, once every transaction committed somewhere is counted everywhere
-    /// and no other is, is what was paid in.
+    /// Checks that money is conserved: the sum of all accounts equals what was paid in. A transaction that
+    /// any node has committed is counted on all shards, and no other transaction is counted.
     fn check_money(&self, disks: &[&Shard], report: Report<'_>) {
         let is_committed = |tx: &Tx| matches!(self.outcomes.get(tx), Some((_, true)));
         let mut found: i64 = 0;
@@ -210,8 +213,7 @@ impl Ghost {
         }
     }
 
-    /// Checks the reads that the last action answered. `shard` is the
-    /// memory of `id`.
+    /// Checks the reads that the last action answered. `shard` is the in-memory state of node `id`.
     pub fn look_at_reads(
         &self,
         id: NodeId,
@@ -252,8 +254,8 @@ impl Ghost {
         }
     }
 
-    /// The coordinator has no record of a commit that a participant may still ask about, having heard of no
-    /// decision.
+    /// Called when the coordinator has no record of a committed transaction. Reports a violation if some
+    /// participant has not heard of any decision yet, and so may still ask.
     pub fn forgot(&self, tx: Tx, has_heard: impl Fn(NodeId) -> bool, report: Report<'_>) {
         let waits = |node: &NodeId| !has_heard(*node);
         if let Some(node) = self.participants(tx).iter().find(waits) {

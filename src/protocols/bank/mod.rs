@@ -42,7 +42,7 @@ pub const COORDINATOR: NodeId = NodeId(0);
 /// The operations of the bank.
 pub const OPERATIONS: &[OperationKind] = BANK_OPERATIONS;
 
-/// The most nodes of a bank.
+/// The minimum and maximum number of nodes in a bank.
 pub const NODES_RANGE: (u16, u16) = (2, 9);
 
 /// The value of the setting `participants` by which every shard takes part in every transaction.
@@ -60,7 +60,7 @@ impl fmt::Display for Tx {
 
 stdx::said_as_printed!(Tx);
 
-/// Why so many nodes make no bank, if they make none.
+/// An error message if a bank cannot run on this number of nodes.
 pub fn refuses(nodes: u16) -> Option<Phrase> {
     let words = "a bank needs n1, which coordinates, and at least two shards: three nodes";
     (nodes < 3).then(|| words.into())
@@ -101,7 +101,7 @@ pub fn amount_of(value: &str) -> Option<u64> {
     value.parse::<u64>().ok().filter(|amount| *amount <= u64::from(AMOUNT_MAX))
 }
 
-/// True if an operation can be a transaction at all.
+/// True if an operation is well-formed as a transaction.
 pub fn is_sound(operation: &Operation) -> bool {
     match operation {
         Operation::Put { value, .. } => amount_of(value).is_some(),
@@ -110,7 +110,7 @@ pub fn is_sound(operation: &Operation) -> bool {
     }
 }
 
-/// True if two requests are one, asked again.
+/// True if two requests are the same, one being a retry of the other.
 pub fn is_same(one: &Request, other: &Request) -> bool {
     (one.session, one.sequence) == (other.session, other.sequence)
 }
@@ -131,7 +131,8 @@ pub fn parse_accounts(words: &[&str]) -> Result<Shard, Phrase> {
     Ok(shard)
 }
 
-/// The past that a shard's disk tells: the balances of its accounts, which nobody else keeps.
+/// The initial history that a shard's disk implies: the balances of its own accounts, which no other node
+/// stores.
 pub fn remembered(shard: &Shard, owner: &Owner<'_>) -> Vec<Remembered> {
     let is_own = |account: &Text| shard_of(account, owner.nodes) == owner.node;
     let own = shard.accounts.iter().filter(|(account, _)| is_own(account));

@@ -1,5 +1,5 @@
-//! A shard: accounts, and a record of each transaction that it was asked about. All of it is on
-//! the disk; who waits for a lock is not.
+//! A shard: its accounts, and a record of each transaction that it was asked about. All of this is on disk;
+//! the reads that wait for a lock are kept elsewhere, in memory.
 
 use super::{Tx, accounts_of, amount_of, shard_of};
 use crate::model::ids::{NodeId, NodeSet};
@@ -7,20 +7,20 @@ use crate::model::operation::{Operation, Outcome, Text};
 use crate::protocol::Request;
 use stdx::sorted_map::SortedMap;
 
-/// The record of a transaction on a node's disk.
+/// The state of a transaction, as recorded on a node's disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum State {
-    /// It has been given its number; only n1 writes this.
+    /// The transaction has been given its number. Only n1 records this state.
     Begun,
     /// This node has voted yes and is uncertain: the decision may be either.
     Prepared,
-    /// It has been told that all have voted yes (three-phase commit).
+    /// This node has been told that all participants voted yes (three-phase commit).
     PreCommitted,
-    /// It has promised to help abort (three-phase commit with quorums).
+    /// This node has agreed to move towards an abort (three-phase commit with quorums).
     PreAborted,
-    /// It took effect.
+    /// The transaction has taken effect.
     Committed,
-    /// It never takes effect.
+    /// The transaction will never take effect.
     Aborted,
 }
 
@@ -30,7 +30,7 @@ impl State {
         matches!(self, State::Committed | State::Aborted)
     }
 
-    /// In a word.
+    /// The name of the state, for display.
     pub fn word(self) -> &'static str {
         match self {
             State::Begun => "begun",
@@ -42,7 +42,7 @@ impl State {
         }
     }
 
-    /// The state of a decision.
+    /// The final state for a decision to commit or to abort.
     pub fn of(commit: bool) -> Self {
         if commit { State::Committed } else { State::Aborted }
     }
@@ -55,12 +55,12 @@ pub enum Refusal {
     Locked,
     /// The payer has too little money.
     TooLittle,
-    /// It has aborted already.
+    /// The shard has already aborted the transaction.
     Aborted,
 }
 
 impl Refusal {
-    /// The client's answer about the transaction.
+    /// The outcome that the client is told after this refusal.
     pub fn outcome(self) -> Outcome {
         match self {
             Refusal::TooLittle => Outcome::Refused,
@@ -68,7 +68,7 @@ impl Refusal {
         }
     }
 
-    /// In words.
+    /// The reason for the refusal, for display.
     pub fn words(self) -> &'static str {
         match self {
             Refusal::Locked => "no, locked",
@@ -93,7 +93,7 @@ pub struct Write {
 }
 
 impl Write {
-    /// The money that comes in, or goes out.
+    /// The change in the account's balance, negative for a withdrawal.
     pub fn gain(&self) -> i64 {
         self.after as i64 - self.before.unwrap_or(0) as i64
     }
@@ -102,13 +102,13 @@ impl Write {
 /// The record of a transaction on a node's disk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Record {
-    /// The request; `None` where the node heard of the decision alone.
+    /// The client's request; `None` if the node was told only the decision.
     pub request: Option<Request>,
     /// The participants.
     pub participants: NodeSet,
-    /// The progress so far.
+    /// The state of the transaction on this node.
     pub state: State,
-    /// The changes here when it commits.
+    /// The changes to this shard's accounts if the transaction commits.
     pub writes: Vec<Write>,
     /// True if the changes were made before the decision, without a lock.
     pub early: bool,
@@ -174,7 +174,8 @@ impl Shard {
             .into_iter()
             .filter(|account| shard_of(account, nodes) == me)
             .collect();
-        // A transaction that meets a lock gives way at once: where nobody waits, nobody waits in a circle.
+        // A transaction that finds an account locked is refused at once. No transaction waits, so there is no
+        // deadlock.
         if here.iter().any(|account| self.lock_on(account).is_some()) {
             return Err(Refusal::Locked);
         }
@@ -191,7 +192,8 @@ impl Shard {
                     let before = balance(payer);
                     let after = before.unwrap_or(0).checked_sub(amount);
                     let after = after.ok_or(Refusal::TooLittle)?;
-                    // A payer who pays himself only has to have the money.
+                    // In a transfer from an account to itself, the balance must cover the amount but does not
+                    // change.
                     let after = if payer == payee { after + amount } else { after };
                     writes.push(Write { account: payer.clone(), before, after });
                 }
@@ -212,11 +214,11 @@ impl Shard {
         }
     }
 
-    /// Carries out a decision. A decision that the node has taken already stays as it is; whether
-    /// this was news.
+    /// Applies a decision, unless the node has already decided the transaction. Returns true if the decision
+    /// was new.
     pub fn decide(&mut self, tx: Tx, commit: bool) -> bool {
         let Some(record) = self.records.get_mut(&tx) else {
-            // Nothing was promised, so nothing is to be done but to remember.
+            // The node never voted on this transaction, so it only has to record the decision.
             self.note(tx, None, NodeSet::default(), State::of(commit));
             return true;
         };
@@ -246,7 +248,7 @@ impl Shard {
         self.records.insert(tx, record);
     }
 
-    /// True if a request has a transaction.
+    /// True if a transaction has been started for this request.
     pub fn has_begun(&self, request: &Request) -> bool {
         self.record_of(request).is_some()
     }
@@ -275,7 +277,8 @@ impl Shard {
         }
     }
 
-    /// Forgets which side each transaction was on, as a crash does where that was not on the disk.
+    /// Resets pre-committed and pre-aborted transactions to prepared, as a crash does if those states were
+    /// not written to disk.
     pub fn step_back(&mut self) {
         for record in self.records.values_mut() {
             if matches!(record.state, State::PreCommitted | State::PreAborted) {

@@ -1,13 +1,14 @@
-//! The view of a shard for a person.
+//! The human-readable view of a shard's state.
 
 use super::{Register, Shard, State, Tx};
 use crate::model::view::{Field, LOG_CELLS_MAX, LogCell, LogView, NodeView, WholeLog};
 use stdx::{Phrase, phrase};
 
-/// The most accounts that stand in the node itself.
+/// The maximum number of accounts shown as badges on the node itself.
 const BADGES_MAX: usize = 2;
 
-/// The first balances, short enough to stand in the node; a locked one says by whom.
+/// Short badges with the balances of the first accounts. That of a locked account names the transaction that
+/// holds the lock.
 fn account_badges(shard: &Shard) -> Vec<Phrase> {
     let badge = |(account, balance): (&crate::model::operation::Text, &u64)| {
         let mut text = format!("{account}={balance}");
@@ -20,7 +21,7 @@ fn account_badges(shard: &Shard) -> Vec<Phrase> {
     shard.accounts.iter().take(BADGES_MAX).map(badge).collect()
 }
 
-/// The balances, then the locks.
+/// The view's fields for the balances, followed by those for the locks.
 fn account_fields(shard: &Shard) -> Vec<Field> {
     let mut fields: Vec<Field> =
         shard.accounts.iter().map(|(account, balance)| Field::new(&**account, balance)).collect();
@@ -31,7 +32,7 @@ fn account_fields(shard: &Shard) -> Vec<Field> {
     fields
 }
 
-/// Each transaction and how far it is here: `T1 prepared`.
+/// The view's fields for each transaction and its state on this shard, such as `T1 prepared`.
 fn record_fields(shard: &Shard) -> Vec<Field> {
     let skipped = shard.records.len().saturating_sub(LOG_CELLS_MAX);
     let records = shard.records.iter().skip(skipped);
@@ -53,7 +54,7 @@ pub fn fact(shard: &Shard, name: &str) -> Option<String> {
     shard.records.get(&Tx(number)).map(|record| record.state.word().to_owned())
 }
 
-/// The numbers of all transactions that a shard takes part in; and the place of the last one that it
+/// The shard's transactions as a log: the numbers of all of them, and the index of the last one that it
 /// committed.
 pub fn whole_log(shard: &Shard) -> WholeLog {
     let records = (1..).zip(shard.records.values());
@@ -89,7 +90,7 @@ pub fn tx_list(list: impl Iterator<Item = Tx>) -> String {
     if names.is_empty() { "none".to_owned() } else { names.join(" ") }
 }
 
-/// A disk: accounts, records, and what n1 keeps besides.
+/// The view of a disk: accounts, transaction records, and what only n1 keeps in its `Register`.
 pub fn disk_view(shard: &Shard, register: &Register) -> NodeView {
     let mut durable = Vec::new();
     if register.last > 0 {

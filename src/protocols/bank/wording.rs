@@ -1,4 +1,4 @@
-//! The words that the three commit protocols share for requests, votes and decisions.
+//! The step descriptions that the three commit protocols share, for requests, votes and decisions.
 
 use super::{Record, Register, Shard, State, Tx, accounts_of, is_sound};
 use crate::model::ids::NodeSet;
@@ -9,7 +9,7 @@ use crate::protocol::wording::{
 use crate::protocols::wording::*;
 use stdx::{Phrase, phrase};
 
-/// A crash or a restart; `None` for a node that has recorded no transaction.
+/// Describes a crash or a restart; `None` for a node that has recorded no transaction.
 pub fn fault(step: &NodeStep<'_>, old: &Shard, new: &Shard) -> Option<Wording> {
     let latest = || old.records.iter().next_back().map(|(tx, record)| (*tx, record));
     let (tx, record) = old.undecided().next().or_else(latest)?;
@@ -91,7 +91,7 @@ fn balances(record: &Record) -> Phrase {
     listed(record.writes.iter().map(|write| format!("{} = {}", write.account, write.after)))
 }
 
-/// The transactions that have changed their state; `None` if there are none.
+/// Describes the transactions whose state has changed; `None` if there are none.
 pub fn transitions(old: &Shard, new: &Shard) -> Option<Wording> {
     let changed = new.records.iter().filter(|(tx, record)| old.state(**tx) != Some(record.state));
     let clause = |(tx, record): (&Tx, &Record)| match record.state {
@@ -108,7 +108,7 @@ pub fn transitions(old: &Shard, new: &Shard) -> Option<Wording> {
     (!clauses.is_empty()).then(|| does_all(clauses))
 }
 
-/// A node's knowledge of a transaction that the step has not changed.
+/// Describes what a node knows of a transaction that the step has not changed.
 pub fn status(shard: &Shard, tx: Tx) -> Option<Phrase> {
     Some(match shard.state(tx)? {
         State::Committed => phrase!("has already committed {0}", tx),
@@ -117,7 +117,7 @@ pub fn status(shard: &Shard, tx: Tx) -> Option<Phrase> {
     })
 }
 
-/// A message that comes too late to matter.
+/// Describes a message that arrives too late to have any effect.
 pub fn too_late(step: &NodeStep<'_>, shard: &Shard, tx: Tx) -> Wording {
     let clause = status(shard, tx).unwrap_or_else(|| phrase!("has no record of {0}", tx));
     match shard.state(tx) {
@@ -131,7 +131,7 @@ pub fn waits_for(nodes: NodeSet) -> Wording {
     does(phrase!("still waits for {0}", listed(nodes.iter())))
 }
 
-/// An abort by the coordinator's timer.
+/// Describes an abort because the coordinator timed out waiting for the votes of `silent`.
 pub fn vote_timeout(tx: Tx, silent: NodeSet) -> Wording {
     does(phrase!("aborts {0} for lack of a vote from {1}", tx, listed(silent.iter())))
 }

@@ -11,7 +11,7 @@ use stdx::stable_hash::{Purpose, draw};
 
 type Ctx<'a> = Context<'a, Gossip>;
 
-/// A round begins.
+/// Starts a round of anti-entropy.
 pub fn on_round(context: &mut Ctx<'_>, node: &mut Node) {
     let wait_ms = rules::interval_ms(context.settings);
     context.arm(ROUND, wait_ms, wait_ms);
@@ -26,17 +26,18 @@ pub fn on_round(context: &mut Ctx<'_>, node: &mut Node) {
 
 /// Chooses this round's partners, all different.
 ///
-/// Protocols draw no random numbers, so a choice is a keyed scramble of three things: who chooses; how
-/// many choices it has made, a count on the disk, so that a restart does not repeat them; and the
-/// local time, in which the random lengths of the world's timers show. Every other node is as likely
-/// as any, whatever was chosen before: that is all that the analysis of epidemics asks.
+/// Protocols draw no random numbers, so a choice is a pseudo-random function of three inputs: the choosing
+/// node; the number of choices it has made, which is on disk so that a restart does not repeat them; and the
+/// local time, which reflects the simulator's random timer lengths. Every other node is equally likely,
+/// regardless of earlier choices, which is all that the analysis of epidemics requires.
 pub fn partners(context: &mut Ctx<'_>, node: &mut Node) -> Vec<NodeId> {
     let (mut first, mut end) = (0, context.node_count);
     if !context.enforces(rules::EVERY_NODE_IS_CHOSEN) {
         let middle = context.node_count / 2;
         (first, end) = if context.me.0 < middle { (first, middle) } else { (middle, end) };
     }
-    // Kept in order, with this node among them: the others are chosen from the gaps.
+    // The excluded nodes, including this one, are kept sorted so that the next partner can be chosen from the
+    // ids between them.
     let mut taken = vec![context.me];
     let mut chosen = Vec::new();
     let count = context.setting(rules::FAN_OUT).min(u32::from(end - first) - 1);
@@ -74,7 +75,8 @@ pub fn begin(context: &mut Ctx<'_>, node: &Node, partner: NodeId) {
     }
 }
 
-/// Sends all items of some buckets. An empty message tells something only to who sends back.
+/// Sends all items in the given buckets. An empty message is sent only if `back` asks the receiver to reply
+/// with its own items.
 fn send_items(context: &mut Ctx<'_>, node: &Node, to: NodeId, buckets: u16, back: bool) {
     let items = merkle::in_buckets(&node.disk.items, buckets);
     if back || !items.is_empty() {
@@ -82,12 +84,12 @@ fn send_items(context: &mut Ctx<'_>, node: &Node, to: NodeId, buckets: u16, back
     }
 }
 
-/// Another node asks for items.
+/// Handles a `Pull` by sending the items in the requested buckets.
 pub fn on_pull(context: &mut Ctx<'_>, node: &Node, from: NodeId, buckets: u16) {
     send_items(context, node, from, buckets, false);
 }
 
-/// Items of another node: they are merged, and what is newer here goes back.
+/// Merges another node's items and, if `back` is set, replies with the items that are newer here.
 pub fn on_items(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -111,8 +113,9 @@ pub fn on_items(
     }
 }
 
-/// Hashes of another node: where they differ, the answer is the hashes one level below, and at the
-/// leaves the items themselves. The two nodes take turns, so who began sends the even levels.
+/// Compares another node's Merkle tree hashes with this node's. For those that differ, replies with the
+/// hashes one level down or, at the leaves, exchanges the items. The two nodes take turns, so the initiator
+/// sends the even levels.
 pub fn on_compare(
     context: &mut Ctx<'_>,
     node: &Node,
@@ -138,7 +141,7 @@ pub fn on_compare(
     if buckets == 0 {
         return;
     }
-    // The other node began.
+    // The other node initiated the exchange, so push and pull are from its point of view.
     match context.setting(rules::MODE) {
         rules::MODE_PUSH => context.send(from, Message::Pull { buckets }),
         rules::MODE_PULL => send_items(context, node, from, buckets, false),

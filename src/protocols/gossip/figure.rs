@@ -16,9 +16,9 @@ use stdx::{Phrase, phrase};
 
 type Seen<'a> = Observation<'a, Gossip>;
 
-/// The number of rounds that the track shows.
+/// The number of recent rounds for which the figure shows how many nodes were up to date.
 const ROUNDS_SHOWN: u64 = 3;
-/// From this many nodes on, a tree of who told whom says more than their cards.
+/// With at least this many nodes, the figure shows a tree of who told whom instead of a card for each node.
 const TREE_FROM: usize = 8;
 
 pub fn node_picture(local: &LocalState<'_, Gossip>) -> NodePicture {
@@ -62,7 +62,7 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         }
         figure.tiles.push(tile);
     }
-    // With several keys, the cards need the track's room.
+    // With several keys, the nodes' cards leave no space for the round-by-round progress.
     match round(seen).filter(|_| size == 1) {
         Some(_) if figure.tiles.len() >= TREE_FROM => {
             (figure.arrangement, figure.parts) = (Arrangement::Panel, vec![tree(seen).into()]);
@@ -81,7 +81,8 @@ fn round(seen: &Seen<'_>) -> Option<u64> {
     (!seen.is_manual()).then(|| ((seen.now_ms() + length / 2) / length).max(1))
 }
 
-/// How many nodes were up to date at the end of the last rounds, and are so in the present one.
+/// The figure part that shows how many nodes were up to date at the end of each recent round, and how many
+/// are now.
 fn spread(seen: &Seen<'_>, present: u64) -> Part {
     let step = |number: u64| {
         let (note, state) = match number.cmp(&present) {
@@ -105,9 +106,10 @@ fn spread(seen: &Seen<'_>, present: u64) -> Part {
     parts::track_of((first..first + ROUNDS_SHOWN).map(step).collect())
 }
 
-/// The newest version's tree, with a level for each round in which it spread.
+/// The tree of who passed the newest version to whom, with a level for each round in which it spread.
 fn tree(seen: &Seen<'_>) -> Tree {
-    // Holders whose message is not among the recent steps are roots, in round zero.
+    // A node that got the version from a message older than the recent steps is shown as a root, in round
+    // zero.
     let (mut holders, mut title) = (Vec::new(), Phrase::default());
     if let Some(key) = stored_keys(seen).next() {
         let version = newest_stored(seen, key);
@@ -153,8 +155,8 @@ fn up_to_date(seen: &Seen<'_>) -> NodeSet {
     seen.ids().filter(has_all).collect()
 }
 
-/// `None` after a delete that has left no certificate: a value that outlives the delete is stale, though no
-/// disk says so.
+/// The newest version of a key on any disk. `None` after a delete that left no death certificate: a value
+/// that outlives the delete is stale, although no disk shows that.
 fn newest<'a>(seen: &Seen<'a>, key: &Text) -> Option<&'a Version> {
     newest_stored(seen, key).filter(|it| Some(it.stamp) >= seen.ghost().newest_delete(key))
 }
@@ -167,7 +169,8 @@ fn has_newest(seen: &Seen<'_>, id: NodeId, key: &Text) -> bool {
     has(seen, id, key, newest(seen, key))
 }
 
-/// A node without a death certificate would adopt an old value, so it is behind, unless certificates expire.
+/// True if a node is up to date on a key. A node that lacks the death certificate would adopt an old value,
+/// so it counts as behind, unless certificates expire.
 fn has(seen: &Seen<'_>, id: NodeId, key: &Text, newest: Option<&Version>) -> bool {
     let certificates_expire = seen.settings()[usize::from(rules::CERTIFICATES_MS)] > 0;
     match seen.disk(id).items.get(key) {

@@ -1,10 +1,10 @@
-//! Invariants of all copies together, checked after every action against history variables that
-//! no handler sees; each violation says in words why it is one.
+//! Invariants over all replicas, checked after every action against history variables that no handler sees.
+//! Each violation comes with an explanation.
 //!
-//! That all copies are equal in the end is a promise about the future; what can be checked at every
-//! moment is what it rests on: a copy goes only up, a version stands for one thing, and writes that
-//! were answered have the versions that they ought to have. Then nodes that have met the same
-//! versions are equal, in whatever order they met them.
+//! Convergence is a liveness property, so the invariants check what it depends on: a replica's version of a
+//! key never goes back, a version identifies one value, and acknowledged writes have the versions that they
+//! should have. Nodes that have received the same versions are then equal, whatever the order in which they
+//! received them.
 
 use std::hash::{Hash, Hasher};
 
@@ -25,7 +25,7 @@ const ONLY_WRITTEN: u8 = 3;
 const LATER_WRITE_WINS: u8 = 4;
 const EQUAL_HASHES_EQUAL_STATES: u8 = 5;
 
-/// All invariants, in the order of the numbers above.
+/// All invariants, in the order of their index constants.
 pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "versions-monotone",
@@ -69,16 +69,16 @@ pub struct Ghost {
     held: SortedMap<(NodeId, Text), Version>,
     /// The newest delete of each key that each node has executed or heard of.
     buried: SortedMap<(NodeId, Text), Stamp>,
-    /// The newest death certificate of each key that a node has met while its disk was held: it may
-    /// be dropped before the disk ever has it.
+    /// For each node and key, the newest death certificate that the node received while its disk writes were
+    /// delayed. It may be dropped before it ever reaches the disk.
     met: Met,
-    /// The content first seen under each version, as versions are compared.
+    /// The content first seen for each key and stamp, with stamps in the form in which nodes compare them.
     contents: SortedMap<(Text, (u64, NodeId)), Content>,
-    /// The versions that their writers have had.
+    /// The versions that have been seen on the node that wrote them.
     made: SortedSet<(Text, Stamp)>,
     /// The nodes that have started.
     started: SortedSet<NodeId>,
-    /// For each root of a hash tree, the hash of the items that it stood for.
+    /// For each Merkle root seen so far, an independent hash of the items that it was computed from.
     roots: SortedMap<u64, u64>,
 }
 
@@ -89,7 +89,7 @@ impl Ghost {
     }
 }
 
-/// Certificates that disks do not have yet. Where there are none they leave no trace in a fingerprint.
+/// Death certificates that are not on disk yet. An empty map adds nothing to the state's fingerprint.
 #[derive(Clone, Debug, Default)]
 struct Met(SortedMap<(NodeId, Text), Stamp>);
 
@@ -103,7 +103,7 @@ impl Hash for Met {
 
 type Report<'a> = &'a mut dyn FnMut(u8, Phrase);
 
-/// Looks at the cluster after `touched` changed.
+/// Updates the history variables and checks the invariants after the node `touched` has changed.
 pub fn observe(
     ghost: &mut Ghost,
     cluster: &Cluster<'_, Gossip>,
@@ -116,7 +116,7 @@ pub fn observe(
         check_write(ghost, cluster, touched, node, report);
         check_tree(ghost, cluster, touched, node, report);
     } else {
-        // A node has never heard of what never got to its disk.
+        // A certificate that never reached the node's disk counts as never received.
         ghost.met.0.retain(|(id, _), _| *id != touched);
     }
     check_disk(ghost, cluster, touched, report);
@@ -145,7 +145,7 @@ fn check_memory(ghost: &mut Ghost, id: NodeId, node: &Node, report: Report<'_>) 
     }
 }
 
-/// Notes the certificates that a node has and its disk has not.
+/// Records the death certificates that a node has in memory but not yet on disk.
 fn meet(ghost: &mut Ghost, cluster: &Cluster<'_, Gossip>, id: NodeId, node: &Node) {
     let disk = &cluster.disk(id).items;
     for (key, version) in &node.disk.items {
@@ -156,11 +156,12 @@ fn meet(ghost: &mut Ghost, cluster: &Cluster<'_, Gossip>, id: NodeId, node: &Nod
     }
 }
 
-/// Checks a disk: no version goes back, no delete is undone, no version has two values. Only the
-/// disk counts: what never got there was told to nobody.
+/// Checks a disk: no version goes back, no delete is undone, and no version has two values. Only the disk
+/// counts, because what never reached it was not sent to anybody.
 fn check_disk(ghost: &mut Ghost, cluster: &Cluster<'_, Gossip>, id: NodeId, report: Report<'_>) {
     let (items, rules) = (&cluster.disk(id).items, cluster.rules);
-    // A delete that its node executed without a certificate left nothing that could be compared.
+    // A delete that was executed without a death certificate leaves no version on disk, so it is taken from
+    // the node's last write.
     let deleted_here = cluster
         .node(id)
         .filter(|node| node.written.as_ref().is_some_and(|written| written.deletes))
@@ -249,7 +250,7 @@ fn bury(ghost: &mut Ghost, name: (NodeId, Text), stamp: Stamp) {
     *buried = stamp.max(*buried);
 }
 
-/// A write that was answered must be what its node holds then.
+/// Checks that a node holds the version of a write that it has just acknowledged.
 fn check_write(
     ghost: &Ghost,
     cluster: &Cluster<'_, Gossip>,
@@ -275,7 +276,7 @@ fn check_write(
     }
 }
 
-/// A tree must tell the items that it was made of from all others.
+/// Checks that different sets of items never have the same Merkle root.
 fn check_tree(
     ghost: &mut Ghost,
     cluster: &Cluster<'_, Gossip>,

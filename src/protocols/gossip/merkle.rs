@@ -14,10 +14,11 @@ pub const DEPTH: u8 = 4;
 pub const BUCKETS: usize = 1 << DEPTH;
 /// Every bucket, as a bit mask.
 pub const ALL_BUCKETS: u16 = u16::MAX;
-/// The root's place in a tree; the children of a node at place p are at 2p and 2p + 1.
+/// The index of the root in a tree. The children of the node at index p are at 2p and 2p + 1.
 pub const ROOT: u8 = 1;
 
-// A mask has a bit for each bucket; and who begins a comparison also sends its last level.
+// A `u16` mask needs one bit per bucket. The depth must be even so that the initiator of a comparison also
+// sends the leaf level.
 const _: () = assert!(BUCKETS == u16::BITS as usize && DEPTH.is_multiple_of(2));
 
 /// The bucket of a key.
@@ -35,7 +36,8 @@ pub fn in_buckets(items: &Items, buckets: u16) -> Items {
         .collect()
 }
 
-/// The tree of all items, in the order of [`ROOT`]: place 0 is empty, leaves come last.
+/// The hash tree of all items, as an array laid out as described at [`ROOT`]: index 0 is unused and the
+/// leaves come last.
 pub fn tree(items: &Items, rules: RuleSet) -> Vec<u64> {
     let covers = |version: &Version| {
         version.value().is_some() || rules.contains(rules::HASHES_COVER_CERTIFICATES)

@@ -1,5 +1,5 @@
-//! Messages between nodes. No message needs a memory of the conversation that it belongs to: each
-//! can be lost, repeated or overtaken without harm.
+//! Messages between nodes. Handling a message needs no state about the exchange that it belongs to, so each
+//! can be lost, duplicated or reordered without harm.
 
 use super::merkle::{ALL_BUCKETS, DEPTH};
 use super::state::{Items, Stamp};
@@ -11,35 +11,36 @@ use stdx::{Phrase, phrase};
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// "Send me what you have."
+    /// Asks the receiver to send its items.
     Pull {
         /// The buckets asked for.
         buckets: u16,
     },
-    /// Versions, to be taken over where they are newer.
+    /// Versions of keys, which the receiver adopts if they are newer than its own.
     Items {
         /// All items of these buckets, or those of them that the receiver lacks.
         items: Items,
-        /// The buckets.
+        /// The buckets that the message covers, as a bit mask.
         buckets: u16,
-        /// True if the receiver shall send back what it has newer.
+        /// True if the receiver should reply with the items of which it has newer versions.
         back: bool,
     },
-    /// Hashes of one level of the sender's tree, below what was found to differ.
+    /// Hashes from one level of the sender's Merkle tree: the children of the tree nodes that were found to
+    /// differ.
     Compare {
         /// The depth below the root.
         level: u8,
-        /// Places in the tree and their hashes.
+        /// Indexes in the tree, each with its hash.
         hashes: Vec<(u8, u64)>,
     },
-    /// News.
+    /// A rumor: recent updates that the sender is spreading.
     Rumor {
-        /// The versions that are news.
+        /// The versions being spread.
         items: Items,
     },
-    /// "I had heard that."
+    /// Tells the sender of a rumor which of its updates were already known.
     RumorReply {
-        /// The items that were no news.
+        /// The keys and stamps of the updates that were already known.
         known: Vec<(Text, Stamp)>,
     },
 }
@@ -53,7 +54,7 @@ pub const KINDS: &[MessageKind] = &[
     MessageKind { name: "RumorReply", tone: Tone::Append, reply: true },
 ];
 
-/// The most items that stand in a label.
+/// The maximum number of items listed in a message's label.
 const LABEL_ITEMS_MAX: usize = 1;
 
 impl Message {
@@ -78,7 +79,7 @@ impl Message {
         }
     }
 
-    /// The message in words.
+    /// The human-readable label of the message.
     pub fn label(&self) -> MessageLabel {
         match self {
             Message::Pull { buckets } => {
@@ -117,7 +118,7 @@ impl Message {
     }
 }
 
-/// A part of the tree by the buckets below it.
+/// The display name of a subtree of the Merkle tree, given by the buckets that it covers.
 fn part_name(level: u8, first: u32) -> Phrase {
     let width = 1 << (DEPTH - level.min(DEPTH));
     match width {
@@ -126,7 +127,7 @@ fn part_name(level: u8, first: u32) -> Phrase {
     }
 }
 
-/// Enough of a hash to compare it by eye.
+/// A hash shortened for display, long enough to compare by eye.
 pub fn hash_words(hash: u64) -> String {
     format!("{:04x}", hash & 0xffff)
 }

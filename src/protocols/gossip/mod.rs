@@ -1,43 +1,43 @@
 //! Gossip: epidemic replication, where nodes tell each other what is new until all have it.
 //!
-//! **Problem.** Many nodes hold copies of a store. Each answers reads and writes at once and alone,
-//! whoever else is reachable, and yet all copies become equal once the writes stop, although messages
-//! are lost, copied, delayed and overtaken, and nodes crash and come back with nothing but their
-//! disks. Eventual consistency: a read may be old, a write is never refused.
+//! **Problem.** Many nodes hold copies of a store. Each answers reads and writes at once and alone, whoever
+//! else is reachable, and yet all copies become equal once the writes stop, although messages are lost,
+//! duplicated, delayed and reordered, and nodes crash and come back with nothing but their disks. Eventual
+//! consistency: a read may be old, a write is never refused.
 //!
-//! **Roles.** All nodes are alike. A node that spreads news is *infective*; one that has not heard it
-//! is *susceptible*; one that has heard it and lost interest is *removed*.
+//! **Roles.** All nodes are alike. A node that spreads news is *infective*; one that has not heard it is
+//! *susceptible*; one that has heard it and lost interest is *removed*.
 //!
-//! **Phases.** [`replica`]: a write gets a version, a timestamp and the writer's id, and is answered;
-//! of two versions of a key the newer wins everywhere. A delete is a write too: it leaves a *death
-//! certificate*. [`exchange`] is *anti-entropy*: in every round a node chooses a partner and they
-//! resolve their differences, by push, pull, or both ways; either with all items at once or down the
-//! hash tree of [`merkle`], where one differing key among many is found in as many steps as the tree
-//! has levels. [`rumor`] is *rumor mongering*: news is pushed while it is hot, which is cheap and
-//! quick but may miss somebody; anti-entropy behind it misses nobody.
+//! **Phases.** [`replica`]: a write gets a version, a timestamp and the writer's id, and is answered; of two
+//! versions of a key the newer wins everywhere. A delete is a write too: it leaves a *death certificate*.
+//! [`exchange`] is *anti-entropy*: in every round a node chooses a partner and they resolve their
+//! differences, by push, pull, or both ways; either with all items at once or down the hash tree of
+//! [`merkle`], where one differing key among many is found in as many steps as the tree has levels. [`rumor`]
+//! is *rumor mongering*: news is pushed while it is hot, which is cheap and quick but may miss somebody;
+//! anti-entropy behind it misses nobody.
 //!
-//! **Why it converges**, in one breath: the merge of two copies takes for each key the newer version,
-//! so it is a join (in whatever order, grouping and number messages come, the result is the same) and
-//! a copy only goes up; nodes that have met the same versions are therefore equal, and as every node
-//! is chosen as a partner again and again, all meet all versions, in about log₂ n + ln n rounds. Each
-//! sentence that this needs is one of [`rules::RULES`].
+//! **Why it converges**, in short: the merge of two copies takes for each key the newer version, so it is a
+//! join (in whatever order, grouping and number messages come, the result is the same) and a copy's versions
+//! never go back; nodes that have received the same versions are therefore equal, and as every node is chosen
+//! as a partner again and again, every node receives every version, in about log₂ n + ln n rounds. Each
+//! condition that this argument needs is one of [`rules::RULES`].
 //!
-//! **What it cannot do.** Of two writes at once one is lost, the one with the older version, and both
-//! writers were told ok. With wall clocks that may even be the later one. A death certificate that
-//! is dropped at last protects only against items that are no longer under way anywhere: it must be
-//! kept for longer than the longest partition and the slowest message; 0, for ever, is always safe.
-//! A put that a client repeats at another node is written twice, with two versions.
+//! **What it cannot do.** Of two concurrent writes one is lost, the one with the older version, and both
+//! writers were told ok. With wall clocks that may even be the later one. A death certificate can be dropped
+//! safely only once no older version of its item is left anywhere: it must be kept for longer than the
+//! longest partition and the slowest message; the setting 0, which keeps it for ever, is always safe. A put
+//! that a client repeats at another node is written twice, with two versions.
 //!
-//! **Partners without dice.** Protocols draw no random numbers; [`exchange::partners`] says how a
-//! partner is chosen instead.
+//! **Choice of partners.** Protocols draw no random numbers; [`exchange::partners`] says how a partner is
+//! chosen instead.
 //!
-//! **Left out.** Direct mail, spatial distributions and hunting, and dormant death certificates with
-//! their activation timestamps (Demers §1.2, §3, §2.1).
+//! **Left out.** Direct mail, spatial distributions and hunting, and dormant death certificates with their
+//! activation timestamps (Demers §1.2, §3, §2.1).
 //!
-//! **Source.** Demers and others, *Epidemic Algorithms for Replicated Database Maintenance*, PODC
-//! 1987 ("Demers"); DeCandia and others, *Dynamo: Amazon's Highly Available Key-value Store*, SOSP
-//! 2007 ("Dynamo"), §4.7, for hash trees; Lamport, *Time, Clocks, and the Ordering of Events in a
-//! Distributed System*, CACM 21(7), 1978.
+//! **Source.** Demers and others, *Epidemic Algorithms for Replicated Database Maintenance*, PODC 1987
+//! ("Demers"); DeCandia and others, *Dynamo: Amazon's Highly Available Key-value Store*, SOSP 2007
+//! ("Dynamo"), §4.7, for hash trees; Lamport, *Time, Clocks, and the Ordering of Events in a Distributed
+//! System*, CACM 21(7), 1978.
 
 mod exchange;
 mod figure;
@@ -68,9 +68,9 @@ use crate::protocol::{Cluster, CommandKind, Context, Descriptor, Protocol, Reque
 use consistency::Model;
 use stdx::{Phrase, phrase};
 
-/// A round of anti-entropy begins.
+/// The timer that starts a round of anti-entropy.
 pub const ROUND: TimerId = TimerId(0);
-/// A round of rumor mongering begins; armed while anything is hot.
+/// The timer that starts a round of rumor mongering. It is armed while the node has a rumor to spread.
 pub const RUMOR: TimerId = TimerId(1);
 
 /// The protocol; all that varies is in the scenario's rules and settings.
@@ -107,8 +107,9 @@ static DESCRIPTOR: Descriptor = Descriptor {
     operations: &[GET, PUT, DELETE],
 };
 
-/// Nodes compare versions and store values; but a hash tree stands for the values in it. Nodes are not
-/// alike: the higher name breaks a tie, and whom a node asks follows from its name.
+/// Gossip's symmetry: values are interchangeable, because nodes only store them and compare versions, unless
+/// Merkle trees are used, whose hashes depend on the values. Nodes are not interchangeable: the higher id
+/// breaks a tie, and a node's choice of partners depends on its id.
 struct Values;
 
 impl Symmetry<Gossip> for Values {
@@ -130,7 +131,7 @@ impl Protocol for Gossip {
     }
 
     fn is_randomised(&self, nodes: u16, _: &[u32]) -> bool {
-        // A node draws its partners, if it has more than one.
+        // A node picks its partners at random if there is more than one to pick from.
         nodes > 2
     }
 
@@ -140,7 +141,7 @@ impl Protocol for Gossip {
         if context.setting(rules::EXCHANGE) == rules::EXCHANGE_MERKLE {
             replica::grow(context, &mut node);
         }
-        // Nodes do not begin their rounds together.
+        // The first wait is random so that the nodes do not all start their rounds at the same time.
         let wait_ms = rules::interval_ms(context.settings);
         context.arm(ROUND, wait_ms / 2, wait_ms);
         node
@@ -202,14 +203,15 @@ impl Protocol for Gossip {
     }
 
     fn waits_for_disk(&self, message: &Message, rules: RuleSet) -> bool {
-        // A question tells nothing of what was written; all else does.
+        // A `Pull` reveals nothing that was written to disk; every other message does.
         let tells = !matches!(message, Message::Pull { .. });
         tells && rules.contains(rules::DURABLE_ITEMS_AND_CLOCK)
     }
 
     fn is_dead(&self, node: &Node, message: &Message, rules: RuleSet) -> bool {
         match message {
-            // Nothing goes back, and nothing is newer; what is held never goes down again.
+            // Obsolete if it asks for no reply and carries nothing newer, provided that the node's versions
+            // can never go back.
             Message::Items { items, back: false, .. } => {
                 let is_old = |(key, version): (&Text, &Version)| {
                     let own = node.disk.items.get(key);
@@ -225,11 +227,12 @@ impl Protocol for Gossip {
                     && rules.contains(rules::DEATH_CERTIFICATES);
                 stays && node.keeps_certificates && items.iter().all(is_old)
             }
-            // A version is hot at most once.
+            // A version is spread as a rumor at most once, so a reply about rumors that have ended can never
+            // matter.
             Message::RumorReply { known } => !known
                 .iter()
                 .any(|(key, stamp)| node.hot.get(key).is_some_and(|rumor| rumor.stamp == *stamp)),
-            // These are answered, now or when something has changed.
+            // These are never obsolete: they may get a reply, now or after the node's items have changed.
             Message::Items { .. }
             | Message::Pull { .. }
             | Message::Compare { .. }
@@ -264,7 +267,8 @@ impl Protocol for Gossip {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
-        // Its own arrows say who told whom; exchanges that brought nothing new would hide them.
+        // Show no message traces: the figure's own arrows show who told whom, and exchanges that brought
+        // nothing new would hide them.
         super::arrows::with(figure::figure(seen), seen, |_| false)
     }
 
@@ -311,7 +315,8 @@ impl Protocol for Gossip {
         view::meters(cluster)
     }
 
-    /// `3.n1:x=old 4.n2:y …`: for each key a version, and a value or, without one, its death.
+    /// Parses an initial disk such as `3.n1:x=old 4.n2:y …`. Each key has a version and a value; a key
+    /// without a value is a death certificate.
     fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Disk, Phrase> {
         const FORM: &str = "TIME.NODE:KEY=VALUE …, such as 3.n1:x=old, or TIME.NODE:KEY for a \
                             death certificate";
@@ -319,7 +324,7 @@ impl Protocol for Gossip {
         for word in words {
             let (stamp, rest) = word.split_once(':').ok_or(FORM)?;
             let (time, writer) = stamp.split_once('.').ok_or(FORM)?;
-            // A bound far from the type's end: clocks are counted up from here.
+            // Parsed as `u32`, so that incrementing the `u64` clock cannot overflow.
             let time = time.parse::<u32>().ok().filter(|time| *time > 0).ok_or(FORM)?;
             let node = NodeId::from_name(writer, nodes).ok_or(FORM)?;
             let stamp = Stamp { time: time.into(), node };

@@ -1,5 +1,5 @@
-//! A node's own copy: requests are answered from it at once, versions of others are merged into it,
-//! and old death certificates leave it (Demers §1.1, §2).
+//! A node's own copy of the store: it answers requests immediately, merges versions from other nodes, and
+//! drops expired death certificates (Demers §1.1, §2).
 
 use super::state::{Content, Disk, Items, Node, Stamp, Version, Written};
 use super::{Gossip, merkle, rules, rumor};
@@ -8,7 +8,7 @@ use crate::protocol::{Answer, Context, Request};
 
 type Ctx<'a> = Context<'a, Gossip>;
 
-/// A client asks: whoever is asked answers, and nobody else has to be reachable.
+/// Answers a client's request from the local copy. No other node has to be reachable.
 pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
     node.written = None;
     let outcome = match &request.operation {
@@ -28,10 +28,10 @@ pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
             }
             Outcome::Done
         }
-        // The world lets nobody ask for what the descriptor does not offer.
+        // The simulator rejects operations that the descriptor does not list, so this is not reached.
         _ => Outcome::Refused,
     };
-    // Nodes share no order in which the answer would have a place.
+    // `as_of` is 0 because the nodes have no common order of operations, and so no index to report.
     context.reply(request, Answer::Done { outcome, as_of: 0 });
 }
 
@@ -50,8 +50,8 @@ fn write(context: &mut Ctx<'_>, node: &mut Node, request: &Request, key: &Text, 
     }
 }
 
-/// A stamp above all that this node gave, and, as its clock moves on with all that it receives,
-/// above all that it has seen.
+/// Returns a timestamp higher than all that this node has assigned and, because its clock advances with every
+/// version received, higher than all that it has seen.
 fn next_stamp(context: &Ctx<'_>, disk: &mut Disk) -> Stamp {
     let next = disk.clock + 1;
     let is_wall = context.setting(rules::CLOCK) == rules::CLOCK_WALL;
@@ -59,11 +59,13 @@ fn next_stamp(context: &Ctx<'_>, disk: &mut Disk) -> Stamp {
     Stamp { time: disk.clock, node: context.me }
 }
 
-/// Merges versions of another node: for each key the newer one stays. Returns what was news.
+/// Merges another node's versions, keeping the newer one for each key. Returns the keys and stamps that were
+/// new to this node.
 pub fn merge(context: &mut Ctx<'_>, node: &mut Node, items: &Items) -> Vec<(Text, Stamp)> {
     let mut news = Vec::new();
     for (key, version) in items {
-        // Lamport's second rule: the next write here comes after what was met here.
+        // Lamport's second rule: the next write at this node must be ordered after every version that it has
+        // received.
         if version.stamp.time > node.disk.clock && context.enforces(rules::CLOCK_ABOVE_ALL_SEEN) {
             node.disk.clock = version.stamp.time;
         }
@@ -77,10 +79,10 @@ pub fn merge(context: &mut Ctx<'_>, node: &mut Node, items: &Items) -> Vec<(Text
     news
 }
 
-/// Takes a version over if it is newer than the node's own; says whether it did.
+/// Adopts a version if it is newer than the node's own. Returns true if it did.
 fn take(context: &mut Ctx<'_>, node: &mut Node, key: &Text, version: &Version) -> bool {
     let takes = match node.disk.items.get(key).map(|own| own.stamp) {
-        // A certificate whose time is over is needed only where there is something to cancel.
+        // An expired death certificate is needed only if the node has a value for it to delete.
         None => !is_over(context, version),
         Some(own) if own == version.stamp => false,
         Some(own) => {
@@ -108,11 +110,12 @@ fn is_over(context: &mut Ctx<'_>, version: &Version) -> bool {
         return false;
     }
     let needed_ms = rules::certificates_min_ms(context.node_count, context.settings);
-    // The others may not have heard of it yet, however short a time was asked for.
+    // Other nodes may not have received the certificate yet, so it is kept for a minimum time even if the
+    // setting is shorter.
     context.now_ms >= at_ms + needed_ms || !context.enforces(rules::CERTIFICATES_OUTLIVE_THE_SPREAD)
 }
 
-/// Drops the death certificates whose time is over.
+/// Drops the death certificates that have expired.
 pub fn drop_certificates(context: &mut Ctx<'_>, node: &mut Node) {
     if node.keeps_certificates {
         return;
@@ -124,7 +127,7 @@ pub fn drop_certificates(context: &mut Ctx<'_>, node: &mut Node) {
     }
 }
 
-/// The items have changed: so must their hashes.
+/// Rebuilds the Merkle tree, if one is used, after the items have changed.
 fn follow(context: &mut Ctx<'_>, node: &mut Node) {
     let compares = context.setting(rules::EXCHANGE) == rules::EXCHANGE_MERKLE;
     if compares && context.enforces(rules::HASHES_FOLLOW_WRITES) {
@@ -132,7 +135,7 @@ fn follow(context: &mut Ctx<'_>, node: &mut Node) {
     }
 }
 
-/// Makes the hash tree of the items as they are.
+/// Builds the Merkle tree of the node's current items.
 pub fn grow(context: &mut Ctx<'_>, node: &mut Node) {
     if node.disk.items.values().any(|version| version.value().is_none()) {
         context.enforces(rules::HASHES_COVER_CERTIFICATES);

@@ -50,13 +50,14 @@ rules! {
         protects [];
 }
 
-/// A node sends what it has.
+/// Push mode: a node sends its items to its partner.
 pub const MODE_PUSH: u32 = 0;
-/// A node asks for what the other has.
+/// Pull mode: a node asks its partner for items.
 pub const MODE_PULL: u32 = 1;
 /// Nodes compare hashes before they send items.
 pub const EXCHANGE_MERKLE: u32 = 1;
-/// Timestamps are the local time where that is ahead.
+/// The clock setting with which a timestamp is the node's wall-clock time whenever that is ahead of its
+/// logical clock.
 pub const CLOCK_WALL: u32 = 1;
 
 settings! {

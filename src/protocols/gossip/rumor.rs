@@ -1,6 +1,6 @@
-//! Rumor mongering (Demers §1.4): news is hot for the node that hears it. The node pushes what is hot
-//! to a partner in every round, until so many partners had heard it before that it loses interest.
-//! That costs little and ends by itself, but it may end before everybody has heard.
+//! Rumor mongering (Demers §1.4): an update is a *hot* rumor for a node that has just received it. The node
+//! pushes its hot rumors to a partner in every round, and stops spreading one after a set number of partners
+//! already knew it. This is cheap and ends by itself, but it may end before every node has the update.
 
 use super::message::Message;
 use super::state::{Items, Node, Rumor, Stamp};
@@ -11,7 +11,7 @@ use crate::protocol::Context;
 
 type Ctx<'a> = Context<'a, Gossip>;
 
-/// This node has news.
+/// Starts spreading an update that is new to this node as a rumor.
 pub fn begin(context: &mut Ctx<'_>, node: &mut Node, key: &Text, stamp: Stamp) {
     if context.setting(rules::RUMORS) == 0 {
         return;
@@ -27,11 +27,12 @@ fn arm(context: &mut Ctx<'_>) {
     context.arm(RUMOR, round_ms, round_ms);
 }
 
-/// A round of rumor mongering.
+/// Runs a round of rumor mongering: pushes the node's hot rumors to its partners.
 pub fn on_rumor_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     let mut items = Items::new();
     for (key, rumor) in &node.hot {
-        // A version that anti-entropy has brought since is newer than the rumor, and not news of this node.
+        // If anti-entropy has since brought a newer version, the rumor is outdated and is dropped. The newer
+        // version is not this node's to spread.
         if let Some(version) = node.disk.items.get(key)
             && version.stamp == rumor.stamp
         {
@@ -48,7 +49,7 @@ pub fn on_rumor_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     }
 }
 
-/// Another node tells news. Who had heard it says so; who had not tells it on.
+/// Handles a rumor: tells the sender which updates were already known, and starts spreading the new ones.
 pub fn on_rumor(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, items: &Items) {
     let news = replica::merge(context, node, items);
     for (key, stamp) in &news {
@@ -65,7 +66,8 @@ pub fn on_rumor(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, items: &It
     }
 }
 
-/// A partner had heard it before: after so many of those the rumor is no longer hot.
+/// Counts a partner that already knew a rumor. After a set number of such partners, the node stops spreading
+/// it.
 pub fn on_rumor_reply(context: &mut Ctx<'_>, node: &mut Node, known: &[(Text, Stamp)]) {
     let enough = context.setting(rules::RUMORS);
     let was_hot = !node.hot.is_empty();

@@ -9,7 +9,7 @@ use crate::model::operation::Text;
 use crate::protocols::store::Sessions;
 use stdx::sorted_map::SortedMap;
 
-/// A version's place in the order of all writes: the time first, then the node (Demers §1.1).
+/// A version's timestamp, which orders all writes: by time first, then by node (Demers §1.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Stamp {
     /// A Lamport counter, or the writer's local time in milliseconds.
@@ -19,7 +19,8 @@ pub struct Stamp {
 }
 
 impl Stamp {
-    /// The stamp as nodes compare it under these rules: without the tie-break, a time alone.
+    /// The key by which nodes compare stamps under these rules. Without the tie-break rule, only the time
+    /// matters.
     pub fn compared(self, rules: RuleSet) -> (u64, NodeId) {
         let breaks_ties = rules.contains(rules::TIE_BROKEN_BY_NODE);
         (self.time, if breaks_ties { self.node } else { NodeId(0) })
@@ -50,7 +51,7 @@ pub enum Content {
     Value(Text),
     /// A death certificate: the key was deleted, at this time on the deleting node's clock.
     Deleted {
-        /// Milliseconds; certificates are kept for a while from then on.
+        /// The time of the deletion in milliseconds, from which the certificate's expiry is counted.
         at_ms: u64,
     },
 }
@@ -73,11 +74,12 @@ pub type Items = SortedMap<Text, Version>;
 pub struct Disk {
     /// The highest timestamp given or, with Lamport's rule, received.
     pub clock: u64,
-    /// The number of times partners were chosen: each choice has another number, also after a crash.
+    /// The number of partner choices made so far. It is on disk so that a restart does not repeat earlier
+    /// choices.
     pub choices: u64,
     /// The items.
     pub items: Items,
-    /// Requests that took effect here, so that a copy of one does not take effect again.
+    /// The requests executed at this node, so that a duplicate is not executed again.
     pub sessions: Sessions,
 }
 
@@ -86,7 +88,7 @@ pub struct Disk {
 pub struct Node {
     /// The state that survives a crash.
     pub disk: Disk,
-    /// The hash tree over the items, where hashes are compared; see [`super::merkle`].
+    /// The hash tree over the items, if anti-entropy compares hashes; see [`super::merkle`].
     pub tree: Vec<u64>,
     /// The hot rumors: news that this node spreads.
     pub hot: SortedMap<Text, Rumor>,
@@ -96,16 +98,16 @@ pub struct Node {
     pub keeps_certificates: bool,
 }
 
-/// News that a node spreads until it meets too many that know it.
+/// An update that a node spreads until too many of its partners already know it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rumor {
-    /// The version that is news.
+    /// The stamp of the version being spread.
     pub stamp: Stamp,
     /// The number of partners that had heard it before.
     pub unnecessary: u32,
 }
 
-/// The write of a request.
+/// The write that a client's request performed.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Written {
     /// The key.
@@ -117,7 +119,7 @@ pub struct Written {
 }
 
 impl Node {
-    /// A node as it starts from its disk; the tree is still to be made.
+    /// A node as it starts from its disk. The caller still has to build its Merkle tree.
     pub fn starting(disk: Disk) -> Self {
         Node {
             disk,

@@ -1,4 +1,4 @@
-//! The view of a node for a person.
+//! The human-readable view of a node's state.
 
 use super::message::hash_words;
 use super::state::{Disk, Node, Version};
@@ -7,10 +7,10 @@ use crate::model::view::{Field, Formula, Meter, NodeView, Shape};
 use crate::protocol::Cluster;
 use stdx::{Phrase, phrase};
 
-/// The most items that stand in the node itself.
+/// The maximum number of items shown as badges on the node itself.
 const BADGES_MAX: usize = 1;
 
-/// A version in words.
+/// Formats a version for display.
 pub fn words(version: &Version) -> Phrase {
     match version.value() {
         Some(value) => phrase!("{0} ({1})", value, version.stamp),
@@ -18,7 +18,7 @@ pub fn words(version: &Version) -> Phrase {
     }
 }
 
-/// A running node.
+/// The view of a running node.
 pub fn node_view(node: &Node) -> NodeView {
     let mut view = disk_view(&node.disk);
     (view.role, view.shape) =
@@ -57,7 +57,7 @@ pub fn disk_view(disk: &Disk) -> NodeView {
     view
 }
 
-/// The convergence of the cluster, by what is on the disks.
+/// The meters that show how far the cluster has converged, computed from the disks.
 pub fn meters(cluster: &Cluster<'_, Gossip>) -> Vec<Meter> {
     let mut newest: stdx::sorted_map::SortedMap<_, &Version> = Default::default();
     for id in cluster.ids() {
@@ -71,7 +71,7 @@ pub fn meters(cluster: &Cluster<'_, Gossip>) -> Vec<Meter> {
     let certificates_expire = cluster.settings[usize::from(rules::CERTIFICATES_MS)] > 0;
     let has = |disk: &Disk, key, version: &Version| match disk.items.get(key) {
         Some(own) => own == version,
-        // A death certificate that was dropped has done its work.
+        // If certificates expire, a node that lacks a deleted key counts as up to date.
         None => certificates_expire && version.value().is_none(),
     };
     let count = |is_one: &dyn Fn(&Disk) -> bool| {
@@ -88,7 +88,8 @@ pub fn meters(cluster: &Cluster<'_, Gossip>) -> Vec<Meter> {
     meters
 }
 
-/// The time that news takes to spread, and what follows for death certificates and hash trees.
+/// The formulas for the time that an update takes to spread, and for what follows for death certificates and
+/// hash trees.
 pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
     let value = |place: u8| settings.get(usize::from(place)).copied().unwrap_or_default();
     let fan_out = value(rules::FAN_OUT);

@@ -1,4 +1,4 @@
-//! Gossip's words for a step.
+//! The sentences that describe a step of the gossip protocol to the user.
 
 use super::state::{Items, Version};
 use super::{Gossip, Message, Node, RUMOR, rules};

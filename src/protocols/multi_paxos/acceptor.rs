@@ -21,7 +21,7 @@ pub fn on_prepare(
     if is_below && context.enforces(rules::PROMISE_ONLY_HIGHER_BALLOTS) {
         return context.send(from, Message::Preempted { promised: node.disk.promised });
     }
-    // A ballot may be promised again: its candidate is the same, and so is the promise.
+    // Promising the same ballot again is harmless: it has the same candidate, and the promise is the same.
     node.disk.promised = ballot;
     let pvalues = node
         .disk
@@ -32,7 +32,7 @@ pub fn on_prepare(
     context.send(from, Message::Promise { ballot, pvalues });
     leader::give_way(context, node, ballot);
     if node.own_ballot().is_none() {
-        // The candidate gets the time of one election, and nobody leads meanwhile.
+        // Give the candidate one election timeout to finish. Until then this node knows no leader.
         if !is_below {
             node.leader = None;
         }
@@ -59,7 +59,8 @@ pub fn on_accept(
     }
 }
 
-/// Accepts a value, unless a promise forbids it; whether it did. A leader is an acceptor too.
+/// Accepts a value and returns true, unless a higher ballot is promised. The leader also calls this, since it
+/// is an acceptor too.
 pub fn accept(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -67,13 +68,14 @@ pub fn accept(
     slot: u64,
     command: &Arc<Command>,
 ) -> bool {
-    // The candidate of the ballot promised may have counted on nothing more being accepted below
-    // it: it was told what there was, and that must stay all.
+    // The promise told a candidate what this acceptor had accepted in lower ballots. Accepting a lower ballot
+    // now would make that report false.
     let is_below = ballot < node.disk.promised;
     if is_below && context.enforces(rules::ACCEPT_ONLY_AT_PROMISED_BALLOT) {
         return false;
     }
-    // Nobody may have asked it for a promise of this ballot; what it accepts must stay all the same.
+    // The acceptor may have missed this ballot's `Prepare`. Raising the promise keeps a lower ballot from
+    // overwriting this value.
     if ballot > node.disk.promised && context.enforces(rules::ACCEPTING_PROMISES) {
         node.disk.promised = ballot;
     }

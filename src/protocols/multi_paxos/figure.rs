@@ -77,7 +77,7 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     figure
 }
 
-/// True if a no-op stands where the node has lately had a hole.
+/// True if the node has a no-op in a slot that was recently a hole in its log.
 fn is_filled_hole(seen: &Seen<'_>, id: NodeId, slot: u64) -> bool {
     let is_hole = |past: Seen<'_>| {
         let accepted = &past.disk(id).accepted;
@@ -112,7 +112,7 @@ fn known_entry(disk: &Disk, node: Option<&Node>, slot: u64) -> Entry {
     entry
 }
 
-/// A slot, marked if some node has decided another command for it.
+/// Marks a slot's entry if some node has decided a different command for that slot.
 fn compared(seen: &Seen<'_>, id: NodeId, entry: Entry) -> Entry {
     let slot = entry.first;
     let command = command_at(seen.disk(id), seen.node(id), slot);

@@ -1,6 +1,6 @@
-//! Invariants of a whole Multi-Paxos cluster: one decision a slot, why it is so, and what
-//! follows for disks and clients. Checked after every action, against history variables that no
-//! handler sees; each violation says in words why it is one.
+//! Invariants of a whole Multi-Paxos cluster: at most one decision per slot, the lemmas that ensure this, and
+//! the consequences for disks and clients. They are checked after every action, against history variables
+//! that no handler sees. Each violation comes with an explanation.
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -25,7 +25,7 @@ const EXACTLY_ONCE: u8 = 7;
 const PROMISED_COVERS_ACCEPTED: u8 = 8;
 const VALIDITY: u8 = 9;
 
-/// All invariants, in the order of the numbers above.
+/// All invariants, in the order of their index constants.
 pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "agreement",
@@ -85,13 +85,13 @@ pub const INVARIANTS: &[Invariant] = &[
 pub struct Ghost {
     /// The proposals of each slot and ballot, and the nodes that accepted them.
     votes: SortedMap<(u64, Ballot), Vote>,
-    /// The decision for each slot, first in the run, and the node that knew it first.
+    /// The first decision for each slot in this run, and the node that knew it first.
     decided: SortedMap<u64, (Arc<Command>, NodeId)>,
     /// The sum of the hashes of all votes and decisions.
     digest: u64,
-    /// For each node, what it looked like when last seen.
+    /// A summary of each node's state at the previous check.
     seen: SortedMap<NodeId, Seen>,
-    /// The number of acceptances that decide.
+    /// The number of acceptances needed to decide a slot.
     quorum: u32,
     /// The slot in which each write took effect.
     executed: Executed,
@@ -137,7 +137,7 @@ impl Ghost {
 
 type Report<'a> = &'a mut dyn FnMut(u8, Phrase);
 
-/// Looks at the cluster after `touched` changed.
+/// Updates the history variables and checks the invariants after the node `touched` has changed.
 pub fn observe(
     ghost: &mut Ghost,
     cluster: &Cluster<'_, MultiPaxos>,
@@ -166,7 +166,7 @@ pub fn observe(
         (seen.accepted, seen.decided) = (0, 0);
     }
     let disk = cluster.disk(touched);
-    // The ballot on the disk: one that never got there was promised to nobody.
+    // Use the ballot on disk: a promise that was never written was never sent.
     if disk.promised < seen.promised {
         report(
             BALLOTS_ARE_MONOTONE,
@@ -190,7 +190,8 @@ pub fn observe(
     }
 }
 
-/// Enters a value for a slot and ballot; complains where there is another.
+/// Records a value, and optionally its acceptor, for a slot and ballot. Reports a violation if they already
+/// have a different value.
 fn enter(
     ghost: &mut Ghost,
     (slot, ballot): (u64, Ballot),
@@ -261,7 +262,8 @@ fn check_votes(ghost: &mut Ghost, id: NodeId, node: &Node, promised: Ballot, rep
     }
 }
 
-/// Compares what a node knows as decided with what was decided first; whether anything is new.
+/// Checks the decisions that a node knows against the first decision for each slot. Returns true if any is
+/// new.
 fn check_decided(
     ghost: &mut Ghost,
     cluster: &Cluster<'_, MultiPaxos>,

@@ -11,10 +11,10 @@ use super::{Ctx, ELECTION, HEARTBEAT, acceptor, replica, rules};
 use crate::model::ids::{NodeId, NodeSet};
 use stdx::sorted_map::SortedMap;
 
-/// A preempted leader's timeout grows at most this many times.
+/// The maximum number of preemptions that lengthen a node's election timeout.
 const BACK_OFF_MAX: u32 = 4;
 
-/// Restarts the wait for a leader: longer for one who was preempted lately.
+/// Restarts the election timer. The timeout can be longer for a node that was recently preempted.
 pub fn arm_election(context: &mut Ctx<'_>, node: &Node) {
     let min_ms = context.setting(rules::ELECTION_MIN_MS);
     let max_ms = context.setting(rules::ELECTION_MAX_MS).max(min_ms);
@@ -22,7 +22,7 @@ pub fn arm_election(context: &mut Ctx<'_>, node: &Node) {
     context.arm(ELECTION, min_ms, max_ms * times);
 }
 
-/// Nobody leads: try to, in a ballot above all that are known (phase 1 (a)).
+/// Phase 1 (a): tries to become leader, with a ballot higher than all that this node knows.
 pub fn campaign(context: &mut Ctx<'_>, node: &mut Node) {
     let round = node.disk.promised.max(node.seen).round + 1;
     let ballot = Ballot { round, node: context.me };
@@ -49,7 +49,7 @@ pub fn on_election_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     }
 }
 
-/// An acceptor promises, and tells what it has accepted.
+/// Handles an acceptor's promise, which reports the values that it has accepted.
 pub fn on_promise(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -58,7 +58,8 @@ pub fn on_promise(
     pvalues: &[(u64, Arc<Pvalue>)],
 ) {
     let Role::Candidate(candidate) = &mut node.role else { return };
-    // Whoever promised an earlier one may have accepted something since.
+    // An acceptor that promised an earlier ballot may have accepted something since, so that promise does not
+    // count.
     if candidate.ballot != ballot && context.enforces(rules::COUNT_PRESENT_BALLOT) {
         return;
     }
@@ -74,14 +75,14 @@ pub fn on_promise(
     count_promises(context, node);
 }
 
-/// Leads where the promises are enough.
+/// Becomes leader if the candidate has a quorum of promises.
 fn count_promises(context: &mut Ctx<'_>, node: &mut Node) {
     let Role::Candidate(candidate) = &node.role else { return };
     let promises = candidate.promised.len();
     let is_enough = if promises < node.quorums.phase_1 {
         !context.enforces(rules::PHASE_1_NEEDS_MAJORITY)
     } else {
-        // Somebody in it must have taken part in each decision.
+        // The promises must intersect every phase-2 quorum, so that every decided value is reported.
         promises + node.quorums.phase_2 > u32::from(context.node_count)
             || !context.enforces(rules::QUORUMS_INTERSECT)
     };
@@ -91,7 +92,8 @@ fn count_promises(context: &mut Ctx<'_>, node: &mut Node) {
     }
 }
 
-/// Phase 1 is over for this ballot and all slots: finish what others began, then serve.
+/// Becomes leader once phase 1 has succeeded for all slots: proposes again what earlier leaders left
+/// undecided, then serves clients.
 fn lead(context: &mut Ctx<'_>, node: &mut Node, candidate: Candidate) {
     let Candidate { ballot, first, mut found, .. } = candidate;
     if !found.is_empty() && !context.enforces(rules::ADOPT_HIGHEST_ACCEPTED_VALUE) {
@@ -115,8 +117,8 @@ fn lead(context: &mut Ctx<'_>, node: &mut Node, candidate: Candidate) {
         }
         match found.get(&slot) {
             Some(pvalue) => propose(context, node, slot, Arc::clone(&pvalue.command)),
-            // Nobody in the quorum has accepted anything here, so nothing is decided; but what
-            // comes after it waits for it.
+            // No acceptor in the quorum has accepted a value for this slot, so nothing was decided. A no-op
+            // fills it, because later slots cannot execute until it is decided.
             None if context.enforces(rules::FILL_HOLES) => {
                 propose(context, node, slot, Arc::new(Command::NoOp));
             }
@@ -140,7 +142,7 @@ pub fn propose(context: &mut Ctx<'_>, node: &mut Node, slot: u64, command: Arc<C
     }
 }
 
-/// An acceptor has accepted.
+/// Handles an acceptor's `Accepted` message.
 pub fn on_accepted(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -150,14 +152,14 @@ pub fn on_accepted(
 ) {
     let Role::Leader(leader) = &node.role else { return };
     let is_proposed = leader.proposals.contains_key(&slot);
-    // In an earlier ballot it may have been another value.
+    // An acceptance in an earlier ballot may have been for a different value.
     if is_proposed && leader.ballot != ballot && context.enforces(rules::COUNT_PRESENT_BALLOT) {
         return;
     }
     count_acceptance(context, node, from, slot);
 }
 
-/// Decides where the acceptances are enough.
+/// Counts an acceptance, and decides the slot once a quorum has accepted.
 fn count_acceptance(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, slot: u64) {
     let quorum = node.quorums.phase_2;
     let Some(proposal) = node.leading().and_then(|leader| leader.proposals.get_mut(&slot)) else {
@@ -191,7 +193,7 @@ pub fn on_heartbeat_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     }
 }
 
-/// A leader is alive.
+/// Handles a leader's heartbeat, and asks for any decisions that this node has missed.
 pub fn on_heartbeat(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -208,7 +210,7 @@ pub fn on_heartbeat(
     }
 }
 
-/// Takes the owner of a ballot for the leader, and gives way to it.
+/// Treats the owner of `ballot` as the leader, stepping down if this node's own ballot is lower.
 pub fn follow(context: &mut Ctx<'_>, node: &mut Node, ballot: Ballot) {
     node.seen = node.seen.max(ballot);
     give_way(context, node, ballot);
@@ -219,7 +221,7 @@ pub fn follow(context: &mut Ctx<'_>, node: &mut Node, ballot: Ballot) {
     }
 }
 
-/// Somebody has promised a higher ballot.
+/// Handles a `Preempted` message, which says that an acceptor has promised a higher ballot.
 pub fn on_preempted(context: &mut Ctx<'_>, node: &mut Node, promised: Ballot) {
     if promised > node.disk.promised {
         node.seen = node.seen.max(promised);
@@ -232,7 +234,8 @@ pub fn give_way(context: &mut Ctx<'_>, node: &mut Node, ballot: Ballot) {
     if node.own_ballot().is_none_or(|own| own >= ballot) {
         return;
     }
-    // Whoever answers a preemption with a higher ballot at once preempts in turn (§2.4).
+    // Retrying at once with a higher ballot would preempt the other proposer in turn, and the two could do so
+    // for ever (§2.4).
     if context.enforces(rules::BACK_OFF) {
         node.role = Role::Replica;
         node.leader = None;

@@ -11,21 +11,21 @@ use stdx::phrase;
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// "Promise me this ballot, for all slots at once."
+    /// Phase 1a: asks an acceptor to promise a ballot, for all slots at once.
     Prepare {
         /// The candidate's ballot.
         ballot: Ballot,
         /// The first slot whose decision the candidate does not know.
         first: u64,
     },
-    /// "I promise: nothing below this ballot. Here is what I have accepted."
+    /// Phase 1b: promises to accept nothing below this ballot, and reports the values accepted so far.
     Promise {
         /// The ballot promised.
         ballot: Ballot,
         /// The accepted values, from the slot asked about on.
         pvalues: Vec<(u64, Arc<Pvalue>)>,
     },
-    /// "Accept this."
+    /// Phase 2a: asks an acceptor to accept a command for a slot.
     Accept {
         /// The leader's ballot.
         ballot: Ballot,
@@ -34,33 +34,33 @@ pub enum Message {
         /// The proposed command.
         command: Arc<Command>,
     },
-    /// "I have accepted it."
+    /// Phase 2b: the acceptor has accepted the proposal.
     Accepted {
         /// The ballot of the proposal.
         ballot: Ballot,
         /// Its slot.
         slot: u64,
     },
-    /// "I have promised a higher ballot": the refusal of the others.
+    /// Rejects a message because the acceptor has promised a higher ballot.
     Preempted {
         /// The ballot promised.
         promised: Ballot,
     },
-    /// "This is decided."
+    /// Announces the decisions for consecutive slots.
     Decision {
         /// The first slot.
         first: u64,
-        /// The decisions for it and the slots after it.
+        /// The decided commands of slot `first` and the slots after it.
         commands: Vec<Arc<Command>>,
     },
-    /// "I lead."
+    /// The leader's periodic announcement that it is alive.
     Heartbeat {
         /// The leader's ballot.
         ballot: Ballot,
         /// All slots up to this one are decided.
         decided: u64,
     },
-    /// "Tell me what was decided."
+    /// Asks for the decisions that the sender has missed.
     CatchUp {
         /// The first slot whose decision is missing.
         first: u64,
@@ -80,7 +80,7 @@ pub const KINDS: &[MessageKind] = &[
 ];
 
 impl Message {
-    /// The ballot that the message is of.
+    /// The number of the ballot that the message belongs to.
     pub(super) fn period(&self) -> u64 {
         match self {
             Message::Prepare { ballot, .. }
@@ -93,7 +93,7 @@ impl Message {
         }
     }
 
-    /// The message's place in [`KINDS`].
+    /// The message's index into [`KINDS`].
     pub fn kind(&self) -> u8 {
         match self {
             Message::Prepare { .. } => 0,
@@ -107,7 +107,7 @@ impl Message {
         }
     }
 
-    /// Its view for a person.
+    /// The human-readable label of the message.
     pub fn label(&self) -> MessageLabel {
         let (short, fields) = match self {
             Message::Prepare { ballot, first } => (

@@ -1,40 +1,38 @@
 //! Multi-Paxos: a log of slots, each decided by Paxos, with phase 1 run once for all of them.
 //!
-//! **Problem.** Several nodes execute the same commands in the same order, so that they hold the
-//! same data, although messages are lost, copied, delayed and overtaken, and nodes crash and come
-//! back with nothing but their disks.
+//! **Problem.** Several nodes execute the same commands in the same order, so that they hold the same data,
+//! although messages are lost, duplicated, delayed and reordered, and nodes crash and come back with nothing
+//! but their disks.
 //!
-//! **Roles.** Every node is an *acceptor*, which promises ballots and accepts values; a *replica*,
-//! which learns decisions and executes them; and, where it thinks that nobody leads, a *candidate*
-//! in phase 1 and then a *leader* in phase 2. A *ballot* is a round and a node, so that no two
-//! leaders share one. Ballots are shown as one number: 23 is round 2 of n3.
+//! **Roles.** Every node is an *acceptor*, which promises ballots and accepts values; a *replica*, which
+//! learns decisions and executes them; and, where it thinks that nobody leads, a *candidate* in phase 1 and
+//! then a *leader* in phase 2. A *ballot* is a round and a node, so that no two leaders share one. Ballots
+//! are shown as one number: 23 is round 2 of n3.
 //!
-//! **Phases.** [`leader`]: a candidate asks for promises of its ballot, for all slots at once, and
-//! is told what was accepted; with a majority it leads, proposes again what it was told, slot by
-//! slot, fills the holes with no-ops, and then proposes what clients ask, several slots at a time
-//! within a window. [`acceptor`]: a value that a majority has accepted in one ballot is decided.
-//! [`replica`]: decisions go to all, who execute them in the order of the slots; whoever missed some
-//! hears from a heartbeat that it did and asks for them. Whoever hears of a higher ballot gives
-//! way, and waits before it tries again.
+//! **Phases.** [`leader`]: a candidate asks for promises of its ballot, for all slots at once, and is told
+//! what was accepted; with a majority it leads, proposes again what it was told, slot by slot, fills the
+//! holes with no-ops, and then proposes what clients ask, several slots at a time within a window.
+//! [`acceptor`]: a value that a majority has accepted in one ballot is decided. [`replica`]: decisions go to
+//! all, who execute them in the order of the slots; a replica that missed some learns so from a heartbeat and
+//! asks for them. A node that hears of a higher ballot steps down, and waits before it tries again.
 //!
-//! **Why it is safe**, in one breath: two majorities share a node, so a candidate's promises include
-//! one from a node that accepted each decided value, no lower ballot gets anything accepted by them
-//! any more, and of the values told for a slot the one with the highest ballot is the decided one,
-//! if any is; so every later ballot proposes it again. Every sentence that this needs is one of
-//! [`rules::RULES`], is named on the line that enforces it, and can be switched off.
+//! **Why it is safe**, in short: two majorities share a node, so a candidate's promises include one from a
+//! node that accepted each decided value, no lower ballot gets anything accepted by them any more, and of the
+//! values reported for a slot the one with the highest ballot is the decided one, if any is; so every later
+//! ballot proposes it again. Every condition that this argument needs is one of [`rules::RULES`], is named on
+//! the line that enforces it, and can be switched off.
 //!
 //! **Reads** go through the log like writes, and in no other way: there is no lease.
 //!
-//! **Disk.** The promised ballot and the accepted values survive a crash. Messages that depend on a
-//! write wait for it. Decisions are kept in memory and learned again after a restart. A node whose disk was
-//! lost learns them, too, but has forgotten its promises: with its help a slot can be decided again, and it
-//! would have to join as a new node. Left out are
-//! snapshots (the log is never cut), changes of membership, and batching: phase 2 is one message a
-//! slot and acceptor.
+//! **Disk.** The promised ballot and the accepted values survive a crash. Messages that depend on a write
+//! wait for it. Decisions are kept in memory and learned again after a restart. A node whose disk was lost
+//! learns them, too, but has forgotten its promises: with its help a slot can be decided again, and it would
+//! have to join as a new node. Left out are snapshots (the log is never cut), changes of membership, and
+//! batching: phase 2 is one message per slot and acceptor.
 //!
-//! **Source.** Lamport, *Paxos Made Simple*, 2001; van Renesse and Altinbuken, *Paxos Made
-//! Moderately Complex*, ACM Computing Surveys 47(3), 2015; for quorums of other sizes Howard,
-//! Malkhi and Spiegelman, *Flexible Paxos*, OPODIS 2016.
+//! **Source.** Lamport, *Paxos Made Simple*, 2001; van Renesse and Altinbuken, *Paxos Made Moderately
+//! Complex*, ACM Computing Surveys 47(3), 2015; for quorums of other sizes Howard, Malkhi and Spiegelman,
+//! *Flexible Paxos*, OPODIS 2016.
 
 mod acceptor;
 mod figure;
@@ -69,9 +67,10 @@ use crate::protocol::{
 use crate::protocols::store::STORE_OPERATIONS;
 use stdx::Phrase;
 
-/// A replica waits for a leader, a candidate for promises.
+/// The election timer, which runs while a replica waits to hear from a leader or a candidate waits for
+/// promises.
 pub const ELECTION: TimerId = TimerId(0);
-/// A leader's next heartbeat.
+/// The timer for a leader's next heartbeat.
 pub const HEARTBEAT: TimerId = TimerId(1);
 
 type Ctx<'a> = Context<'a, MultiPaxos>;
@@ -194,19 +193,20 @@ impl Protocol for MultiPaxos {
             Message::Prepare { .. } | Message::Promise { .. } => {
                 rules.contains(rules::DURABLE_PROMISE)
             }
-            // A leader counts its own acceptance; one whose disk stands still falls silent, so that
-            // another takes over.
+            // `Accept` waits because the leader counts its own acceptance. A leader with a stalled disk goes
+            // silent, so that another node takes over.
             Message::Accept { .. }
             | Message::Accepted { .. }
             | Message::Decision { .. }
             | Message::Heartbeat { .. } => rules.contains(rules::DURABLE_ACCEPTED_VALUE),
-            // They promise nothing.
+            // These messages commit the sender to nothing, so they need not wait for the disk.
             Message::Preempted { .. } | Message::CatchUp { .. } => false,
         }
     }
 
     fn is_dead(&self, node: &Node, message: &Message, rules: RuleSet) -> bool {
-        // No ballot is ever over where promises can be taken back or forgotten.
+        // If promises can be taken back or forgotten, an old ballot can become current again, so no message
+        // is obsolete.
         if !rules.contains(rules::PROMISE_ONLY_HIGHER_BALLOTS)
             || !rules.contains(rules::DURABLE_PROMISE)
         {
@@ -216,7 +216,7 @@ impl Protocol for MultiPaxos {
         let counts_all = !rules.contains(rules::COUNT_PRESENT_BALLOT);
         match message {
             Message::Promise { .. } | Message::Accepted { .. } if counts_all => false,
-            // A node tries to lead in a ballot once.
+            // A node campaigns in each ballot only once, so a promise for a finished campaign is obsolete.
             Message::Promise { ballot, .. } => {
                 let is_asked_for = matches!(
                     &node.role, Role::Candidate(candidate) if candidate.ballot == *ballot
@@ -232,7 +232,8 @@ impl Protocol for MultiPaxos {
             Message::Preempted { promised: other } => {
                 *other <= promised && node.own_ballot().is_none_or(|own| own >= *other)
             }
-            // These are answered, or start a timer again; and a crash forgets decisions.
+            // These are never obsolete: they get a reply or restart a timer, and decisions must be learned
+            // again after a crash.
             Message::Prepare { .. }
             | Message::Accept { .. }
             | Message::Decision { .. }
@@ -307,8 +308,8 @@ impl Protocol for MultiPaxos {
         rules::formulas(nodes, settings)
     }
 
-    /// `promised 23 accepted 1@11:x=5 2@23`, each part optional; a value is `SLOT@BALLOT` for a
-    /// no-op, or `SLOT@BALLOT:KEY=VALUE` for a write.
+    /// Parses an initial disk such as `promised 23 accepted 1@11:x=5 2@23`. Each part is optional. A value is
+    /// `SLOT@BALLOT` for a no-op, or `SLOT@BALLOT:KEY=VALUE` for a write.
     fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Disk, Phrase> {
         const FORM: &str = "promised BALLOT, and accepted SLOT@BALLOT or SLOT@BALLOT:KEY=VALUE …";
         let mut disk = Disk::default();
@@ -353,7 +354,7 @@ impl Protocol for MultiPaxos {
 const BALLOT: &str = "a ballot such as 23: round 2 of n3";
 
 fn ballot_from(word: &str) -> Option<Ballot> {
-    // A bound far from the type's end: rounds are counted up from here.
+    // Parsed as `u32`, so that incrementing the `u64` round cannot overflow.
     word.parse::<u32>().ok().and_then(|number| Ballot::from_number(number.into()))
 }
 
@@ -364,7 +365,8 @@ fn pvalue_from(word: &str) -> Result<(u64, Pvalue), Phrase> {
         None => (word, None),
     };
     let (slot, ballot) = place.split_once('@').ok_or(EXPECTED)?;
-    // A log is never so long; a bound keeps what must be decided before it small.
+    // The slot number is limited because all slots before it must be decided too. No real scenario has so
+    // long a log.
     let slot = slot.parse::<u32>().ok().filter(|slot| (1..=1000).contains(slot));
     let slot = slot.ok_or("a slot from 1 to 1000")?;
     let ballot = ballot_from(ballot).filter(|ballot| *ballot > Ballot::NONE).ok_or(BALLOT)?;
@@ -373,7 +375,7 @@ fn pvalue_from(word: &str) -> Result<(u64, Pvalue), Phrase> {
         Some(write) => {
             let (key, value) = write.split_once('=').ok_or(EXPECTED)?;
             let operation = Operation::parse(&["put", key, value])?;
-            // Numbered by slot, so that none is taken for a repetition of another.
+            // The request is numbered by its slot, so that it is not mistaken for a duplicate of another.
             Command::Request(Request {
                 client: ClientId(0),
                 session: SESSION_BEFORE_THE_RUN,

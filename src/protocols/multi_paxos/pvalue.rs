@@ -17,14 +17,14 @@ use stdx::stable_hash::hash_of;
 /// leaders never share one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ballot {
-    /// Counts up with each attempt.
+    /// The round, which increases with each attempt to become leader.
     pub round: u64,
     /// The owner of the ballot.
     pub node: NodeId,
 }
 
 impl Ballot {
-    /// Before the first ballot.
+    /// The initial value, lower than every ballot in use.
     pub const NONE: Ballot = Ballot { round: 0, node: NodeId(0) };
 
     /// The ballot as one number, whose last digit is the node: 23 is round 2 of n3. The order is
@@ -57,17 +57,17 @@ impl fmt::Display for Ballot {
 
 stdx::said_as_printed!(Ballot);
 
-/// The decision for a slot.
+/// The command that is proposed or decided for a slot.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// Nothing: it fills a hole.
+    /// A command that does nothing, used to fill a hole in the log.
     NoOp,
     /// A client's request.
     Request(Request),
 }
 
 impl Command {
-    /// True if it is that request, asked for the first time or again.
+    /// True if the command is this request, or a retry of it.
     pub fn is_for(&self, request: &Request) -> bool {
         match self {
             Command::NoOp => false,
@@ -102,7 +102,8 @@ pub struct Pvalue {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Slots<T> {
     entries: SortedMap<u64, Arc<T>>,
-    /// The sum of the hashes of all entries: it stands for them, whatever the order they came in.
+    /// The sum of the hashes of all entries: a hash of the table that does not depend on the order of
+    /// insertion.
     digest: u64,
 }
 
@@ -142,12 +143,12 @@ impl<T: Hash> Slots<T> {
         self.starting_at(0)
     }
 
-    /// Those from `first` on.
+    /// The slots that are not empty, from `first` on.
     pub fn starting_at(&self, first: u64) -> impl DoubleEndedIterator<Item = (u64, &Arc<T>)> {
         self.entries.range(first..).map(|(slot, entry)| (*slot, entry))
     }
 
-    /// The unbroken run that starts at `first`, at most `count` long.
+    /// The entries of consecutive slots from `first` up to the next hole, at most `count` of them.
     pub fn run(&self, first: u64, count: usize) -> Vec<Arc<T>> {
         let consecutive = self.starting_at(first).zip(first..).take(count);
         consecutive
@@ -156,7 +157,7 @@ impl<T: Hash> Slots<T> {
             .collect()
     }
 
-    /// A number that differs where the contents do.
+    /// A hash of the table's contents.
     pub fn digest(&self) -> u64 {
         self.digest
     }

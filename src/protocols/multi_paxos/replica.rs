@@ -11,14 +11,14 @@ use crate::model::cutoff::Cutoff;
 use crate::model::ids::NodeId;
 use crate::protocol::{Answer, Request, SESSION_BEFORE_THE_RUN};
 
-/// The most slots a log has; a full leader takes no more requests.
+/// The maximum number of slots in a log. A leader with a full log takes no more requests.
 const SLOTS_MAX: u64 = 10_000;
 /// The most decisions that one message carries.
 const DECISIONS_MAX: usize = 64;
-/// The most requests that wait for the window.
+/// The maximum number of requests queued until the leader's window of undecided slots has room.
 const WAITING_MAX: usize = 256;
 
-/// A client asks. Reads go through the log as writes do, and only so.
+/// Handles a client's request. Reads always go through the log, like writes.
 pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
     let Role::Leader(leader) = &node.role else {
         return context.reply(request, Answer::Redirect(node.leader));
@@ -52,7 +52,7 @@ fn is_under_way(node: &Node, leader: &Leader, request: &Request) -> bool {
         || decided.chain(proposed).any(|command| command.is_for(request))
 }
 
-/// Proposes what waits, as far as the window reaches.
+/// Proposes queued requests while the window of undecided slots has room.
 fn propose_waiting(context: &mut Ctx<'_>, node: &mut Node) {
     while let Role::Leader(leader) = &node.role
         && !leader.waiting.is_empty()
@@ -69,7 +69,8 @@ fn propose_waiting(context: &mut Ctx<'_>, node: &mut Node) {
 fn slot_for_a_request(context: &mut Ctx<'_>, node: &Node) -> Option<u64> {
     let Role::Leader(leader) = &node.role else { return None };
     let undecided = node.executed + 1;
-    // Acceptors answer for a ballot and a slot: with two values there nobody would know for which.
+    // An `Accepted` names only a ballot and a slot, so with two values proposed there the leader could not
+    // tell which one was accepted.
     if leader.proposals.contains_key(&undecided)
         && !context.enforces(rules::ONE_VALUE_PER_BALLOT_AND_SLOT)
     {
@@ -93,14 +94,14 @@ pub fn learn(context: &mut Ctx<'_>, node: &mut Node, slot: u64, command: &Arc<Co
     propose_waiting(context, node);
 }
 
-/// Decisions arrive.
+/// Learns the decisions in a `Decision` message.
 pub fn on_decision(context: &mut Ctx<'_>, node: &mut Node, first: u64, commands: &[Arc<Command>]) {
     for (slot, command) in (first..).zip(commands) {
         learn(context, node, slot, command);
     }
 }
 
-/// A replica has missed decisions.
+/// Sends decisions to a replica that has missed them.
 pub fn on_catch_up(context: &mut Ctx<'_>, node: &Node, from: NodeId, first: u64) {
     let commands = node.decided.run(first, DECISIONS_MAX);
     if !commands.is_empty() {
@@ -108,7 +109,7 @@ pub fn on_catch_up(context: &mut Ctx<'_>, node: &Node, from: NodeId, first: u64)
     }
 }
 
-/// Executes what is decided and whose turn it is.
+/// Executes the decided commands in slot order.
 fn execute(context: &mut Ctx<'_>, node: &mut Node) {
     while let Some(command) = node.decided.get(node.executed + 1).cloned() {
         node.executed += 1;
@@ -122,7 +123,7 @@ fn execute(context: &mut Ctx<'_>, node: &mut Node) {
         .filter(|(slot, _)| !node.early.contains(slot))
         .map(|(slot, command)| (slot, Arc::clone(command)))
         .collect();
-    // Other replicas will know what belongs before these, and execute that first.
+    // Executing slots beyond a hole is unsafe: other replicas will execute the missing slots first.
     if !beyond.is_empty() && !context.enforces(rules::APPLY_IN_SLOT_ORDER) {
         for (slot, command) in beyond {
             node.early.insert(slot);
@@ -131,13 +132,13 @@ fn execute(context: &mut Ctx<'_>, node: &mut Node) {
     }
 }
 
-/// Executes one command. The leader answers; the others only keep up.
+/// Executes one command. Only the leader replies to the client.
 fn perform(context: &mut Ctx<'_>, node: &mut Node, slot: u64, command: &Command) {
     let Command::Request(request) = command else { return };
     let earlier = node.sessions.earlier(request).cloned();
     let outcome = match earlier {
-        // A request may stand in a second slot: a retry that reached a leader who did not know of the
-        // first. It must not happen twice.
+        // A request can be in two slots, if its retry reached a leader that did not know of the first
+        // attempt. It must not be executed twice.
         Some(outcome) if context.enforces(rules::SESSION_DEDUP) => outcome,
         _ => {
             let outcome = node.store.execute(request.client, &request.operation);

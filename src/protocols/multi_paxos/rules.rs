@@ -88,7 +88,7 @@ settings! {
         "How many acceptances decide a value, the leader's included; 0 for a majority, at least 2.";
 }
 
-/// A quorum that no cluster of this size has.
+/// An error message if a configured quorum is larger than the cluster.
 pub fn refuses(nodes: u16, settings: &[u32]) -> Option<Phrase> {
     [PHASE_1_QUORUM, PHASE_2_QUORUM]
         .into_iter()
@@ -120,7 +120,8 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
                 .into(),
         },
     );
-    // An election waits for as many as share a node with every phase-2 quorum, however few are set.
+    // However small the configured phase-1 quorum is, a candidate waits for enough promises to intersect
+    // every phase-2 quorum.
     let promises = intersecting_quorum(nodes, phase_1, phase_2);
     vec![meet, Formula::nodes_down(nodes, promises.max(phase_2))]
 }

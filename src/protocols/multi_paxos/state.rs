@@ -24,21 +24,21 @@ pub struct Disk {
 pub struct Node {
     /// The state that survives a crash.
     pub disk: Disk,
-    /// Its role beside accepting and executing.
+    /// Its role as a proposer. Every node is also an acceptor and a replica.
     pub role: Role,
-    /// The node that it takes for the leader.
+    /// The node that it believes to be the leader.
     pub leader: Option<NodeId>,
     /// The highest ballot it has heard of without having promised it.
     pub seen: Ballot,
     /// The number of times it was preempted since it last heard from a leader or led.
     pub preempted: u32,
-    /// The number of answers it needs.
+    /// The sizes of its phase-1 and phase-2 quorums.
     pub quorums: Quorums,
     /// The decisions that it knows. A crash forgets them: they are learned again.
     pub decided: Slots<Command>,
-    /// The last slot executed with all before it.
+    /// The last slot up to which all slots have been executed.
     pub executed: u64,
-    /// Slots executed before their turn; none, unless a rule is off.
+    /// The slots executed out of order. Empty unless a rule is switched off.
     pub early: SortedSet<u64>,
     /// The state machine.
     pub store: Store,
@@ -46,19 +46,19 @@ pub struct Node {
     pub sessions: Sessions,
 }
 
-/// The number of nodes that must answer, the one that counts included.
+/// The quorum sizes of the two phases. Each includes the node that counts the replies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Quorums {
-    /// Promises that make a leader.
+    /// The number of promises needed to become leader.
     pub phase_1: u32,
-    /// Acceptances that decide.
+    /// The number of acceptances needed to decide a slot.
     pub phase_2: u32,
 }
 
-/// The role of a node beside accepting and executing.
+/// A node's role as a proposer. Every node is also an acceptor and a replica.
 #[derive(Clone, Debug, Hash)]
 pub enum Role {
-    /// It leaves proposing to another, or waits for one.
+    /// The node does not propose: it follows a leader, or waits for one.
     Replica,
     /// It is in phase 1 of its ballot (the paper's scout).
     Candidate(Candidate),
@@ -75,7 +75,7 @@ pub struct Candidate {
     pub first: u64,
     /// The nodes that promised.
     pub promised: NodeSet,
-    /// For each slot, what was accepted in the highest ballot anybody told of.
+    /// For each slot, the value with the highest ballot that any promise has reported.
     pub found: SortedMap<u64, Arc<Pvalue>>,
 }
 
@@ -88,7 +88,7 @@ pub struct Leader {
     pub proposals: SortedMap<u64, Proposal>,
     /// The first slot that it has never proposed anything for.
     pub next: u64,
-    /// Requests that wait until the window has room.
+    /// Client requests queued until the window of undecided slots has room.
     pub waiting: VecDeque<Request>,
 }
 
@@ -99,7 +99,7 @@ pub struct Proposal {
     pub command: Arc<Command>,
     /// The nodes that accepted it.
     pub accepted: NodeSet,
-    /// True if it was proposed since the last heartbeat: too early to ask again.
+    /// True if it was proposed since the last heartbeat, so that it is too early to resend it.
     pub is_fresh: bool,
 }
 
@@ -145,8 +145,8 @@ impl Node {
 }
 
 impl Quorums {
-    /// The sizes as they are set, zero for a majority. A quorum has at least two nodes: a node alone
-    /// could not wait for its own disk.
+    /// The quorum sizes for these settings, in which zero means a majority. A quorum has at least two nodes,
+    /// because a node that decided alone could not wait for its own disk.
     pub fn of(node_count: u16, phase_1: u32, phase_2: u32) -> Self {
         let count = u32::from(node_count);
         let size = |set: u32| if set == 0 { count / 2 + 1 } else { set.clamp(2, count) };

@@ -1,4 +1,4 @@
-//! The view of a Multi-Paxos node for a person.
+//! The human-readable view of a Multi-Paxos node's state.
 
 use super::pvalue::{Command, Pvalue, Slots};
 use super::state::{Disk, Node, Role};
@@ -6,7 +6,7 @@ use crate::model::ids::NodeSet;
 use crate::model::view::{Field, LOG_CELLS_MAX, LogCell, LogView, NodeView, Shape, WholeLog};
 use stdx::{Phrase, Say, phrase};
 
-/// A running node.
+/// The view of a running node.
 pub fn node_view(node: &Node) -> NodeView {
     let (role, shape) = match node.role {
         Role::Replica => ("replica", Shape::Plain),
@@ -20,7 +20,8 @@ pub fn node_view(node: &Node) -> NodeView {
         view.period = ballot.number();
     }
     let last = node.disk.accepted.last();
-    // Short, because they stand in the node: accepted up to, executed up to.
+    // The badges must be short to fit on the node: "log" is the last slot accepted, and "done" the last slot
+    // executed.
     view.badges = vec![phrase!("log {0}", last), phrase!("done {0}", node.executed)];
     view.volatile = vec![
         Field::new("role", role),
@@ -64,7 +65,7 @@ pub fn node_view(node: &Node) -> NodeView {
         durable: false,
         cells: cells(&node.decided, |slot, command| LogCell {
             index: slot,
-            // A ballot only where this node accepted the value too; a decision carries none.
+            // A decision carries no ballot, so one is shown only if this node also accepted the value.
             period: accepted_as(slot, command),
             text: command.said(),
             committed: true,

@@ -1,4 +1,4 @@
-//! Multi-Paxos's words for a step.
+//! The sentences that describe a step of Multi-Paxos to the user.
 
 use super::{Command, Message, MultiPaxos, Node, Role, rules};
 use crate::protocol::Request;
@@ -50,7 +50,7 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
     })
 }
 
-/// The proposals with which a new leader completes the log; `None` if there are none.
+/// Describes the proposals with which a new leader completes the log; `None` if there are none.
 fn takeover(step: &NodeStep<'_>, leader: &Node) -> Option<Wording> {
     let slots = |is_no_op: bool| {
         let mut slots =
@@ -162,7 +162,7 @@ fn on_request(step: &NodeStep<'_>, old: &Node, new: &Node, request: &Request) ->
     })
 }
 
-/// A message that has changed neither the node's role nor its decisions.
+/// Describes the handling of a message that changed neither the node's role nor its decisions.
 fn on_message(step: &NodeStep<'_>, node: &Node, message: &Message) -> Option<Wording> {
     Some(match (message, &node.role) {
         _ if step.applied(rules::COUNT_PRESENT_BALLOT) => {

@@ -7,7 +7,8 @@ use super::{Ctx, rules, tell};
 use crate::model::ids::NodeId;
 use crate::protocols::bank::{State, Tx, Vote};
 
-/// Phase 1b: promises a leader's ballot and tells what was accepted; or tells the decision.
+/// Phase 1b: promises a leader's ballot and reports the accepted votes, or replies with the decision if it is
+/// known.
 pub fn on_phase_1a(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, tx: Tx, ballot: Ballot) {
     if let Some(state) = node.disk.shard.state(tx).filter(|state| state.is_decided()) {
         return tell(
@@ -27,8 +28,9 @@ pub fn on_phase_1a(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, tx: Tx,
     tell(context, node, from, Message::Phase1b { tx, ballot, accepted });
 }
 
-/// Phase 2b: accepts a value, unless a promise forbids it, and tells the ballot's leader. Who speaks
-/// in a ballot that is not its own, where no rule forbids it, counts for itself.
+/// Phase 2b: accepts a value, unless a higher ballot is promised, and tells the ballot's leader. If the
+/// sender is not the instance's participant, the reply goes to the sender, even if (with a rule off) the
+/// ballot is not its own.
 pub fn on_phase_2a(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -39,7 +41,7 @@ pub fn on_phase_2a(
 ) {
     let acceptor = node.disk.acceptors.entry(tx).or_default();
     let is_below = ballot < acceptor.promised;
-    // The leader of the ballot promised has counted on nothing more being accepted below it.
+    // The leader of the promised ballot relies on this acceptor accepting nothing more in lower ballots.
     if is_below && context.enforces(rules::KEEP_PROMISES) {
         return;
     }

@@ -82,7 +82,7 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     for (id, node) in seen.ids().filter_map(|id| Some((id, seen.node(id)?))) {
         figure.traces.extend(bank::blocked(seen.history(), id, &node.reads));
     }
-    // Once the outcome is known, votes on their way to further acceptors change nothing.
+    // Once the outcome is known, votes still in flight to other acceptors no longer matter.
     if bank::shown(shards[0]).is_some_and(|(_, record)| record.state.is_decided()) {
         figure.kind(PHASE_2A).is_background = true;
         figure.kind(PHASE_2B).is_background = true;
@@ -120,7 +120,8 @@ fn held(seen: &Seen<'_>, id: NodeId, tx: Tx, participant: NodeId) -> Option<(Bal
     seen.disk(id).acceptors.get(&tx)?.accepted.get(&participant).copied()
 }
 
-/// The majority that holds all chosen votes, or else the holders of each.
+/// The groups of acceptors to outline: one majority that holds all chosen votes, or else the holders of each
+/// vote.
 fn majorities(instances: &[Instance], acceptors: NodeSet) -> Vec<Part> {
     let common = instances.iter().fold(acceptors, |all, it| all.intersection(it.holders));
     if !instances.is_empty() && is_majority(common.len(), acceptors) {
@@ -132,7 +133,7 @@ fn majorities(instances: &[Instance], acceptors: NodeSet) -> Vec<Part> {
         .collect()
 }
 
-/// The line behind the votes, which says what follows from them.
+/// The marker after the columns of votes that says what follows from them, such as commit or abort.
 fn verdict(instances: &[Instance], acceptors: NodeSet, is_committed: bool) -> Option<Part> {
     let any = |is: &dyn Fn(&Instance) -> bool| instances.iter().any(is);
     let (name, state) = if any(&|it| it.is_overturned) {
@@ -166,7 +167,7 @@ fn successor(seen: &Seen<'_>, tx: Tx) -> Option<NodeId> {
     after.is_none_or(|after| has_ended(after) && has_proposed()).then_some(id)
 }
 
-/// A tile that has only its role.
+/// A node's tile with only its role, before any parts are added.
 fn head(
     seen: &Seen<'_>,
     id: NodeId,
@@ -192,14 +193,15 @@ fn head(
     let status = ballot().map_or_else(|| role.clone(), |it| phrase!("leads ballot {0}", it));
     let is_hub = successor.unwrap_or(COORDINATOR) == id;
     let mut tile = parts::tile(id, 0, &status, Vec::new());
-    // "Crashed" takes the place of the status.
+    // A crashed node's status line says "crashed", so the role is shown in the tile's chip instead.
     if id == COORDINATOR && node.is_none() {
         tile.set_chip(role, 0);
     }
     Tile { leads: Some(leads || ballot().is_some()), is_hub, ..tile }
 }
 
-/// The state of the transaction at a node, below its name and the node's latest account.
+/// A table with the transaction's state at a node, annotated with the transaction's name and the last of the
+/// node's accounts.
 fn outcome(seen: &Seen<'_>, id: NodeId, tx: Option<Tx>) -> Part {
     let shard = &seen.disk(id).shard;
     let account = bank::account_rows(shard).pop().and_then(|it| match it.state {

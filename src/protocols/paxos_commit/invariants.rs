@@ -1,4 +1,4 @@
-//! Invariants of Paxos Commit: those of the bank, fed from the disks.
+//! Invariants of Paxos Commit: the bank's invariants, checked against the nodes' disks.
 
 use super::PaxosCommit;
 use crate::model::ids::NodeId;
@@ -9,7 +9,7 @@ use stdx::Phrase;
 /// All invariants.
 pub const INVARIANTS: &[Invariant] = bank::INVARIANTS;
 
-/// Looks at the cluster after `touched` changed.
+/// Updates the history variables and checks the invariants after the node `touched` has changed.
 pub fn observe(
     ghost: &mut bank::Ghost,
     cluster: &Cluster<'_, PaxosCommit>,

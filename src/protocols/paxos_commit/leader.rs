@@ -10,7 +10,8 @@ use crate::protocol::{Answer, Request};
 use crate::protocols::bank::{self, COORDINATOR, Refusal, State, Tx, Vote};
 use stdx::sorted_map::SortedMap;
 
-/// A client asks n1 for a transaction. It is registered on the disk before anyone hears of it.
+/// Handles a client's request for a transaction at n1. The transaction is recorded on disk before any other
+/// node hears of it.
 pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
     if let Some(outcome) = node.disk.register.outcome_of(&node.disk.shard, request) {
         return context.reply(request, Answer::Done { outcome, as_of: 0 });
@@ -32,13 +33,13 @@ pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
     arm(context);
 }
 
-/// Waits for news.
+/// Arms the timer after which a node that has heard no decision takes the lead.
 pub fn arm(context: &mut Ctx<'_>) {
     let wait_ms = context.setting(rules::IN_DOUBT_MS);
     context.arm(IN_DOUBT, wait_ms, wait_ms + wait_ms / 2);
 }
 
-/// No decision has come: lead what is undecided, in a new ballot.
+/// Handles the timeout for a decision: starts a new ballot for each undecided transaction.
 pub fn on_in_doubt_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     let undecided: Vec<Tx> = node.disk.shard.undecided().map(|(tx, _)| tx).collect();
     for tx in undecided {
@@ -51,9 +52,9 @@ pub fn on_in_doubt_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     }
 }
 
-/// Phase 1a.
+/// Phase 1a: starts a new ballot for a transaction and asks the acceptors to promise it.
 fn begin_ballot(context: &mut Ctx<'_>, node: &mut Node, tx: Tx) {
-    // In ballot 0 each participant speaks for itself; who else wants to speak needs his own.
+    // Ballot 0 is reserved for each participant's own vote, so any other proposer needs a ballot of its own.
     if !context.enforces(rules::ONE_PROPOSER_PER_BALLOT) {
         let leading = node.leading.entry(tx).or_default();
         leading.ballot = Ballot::ZERO;
@@ -68,7 +69,7 @@ fn begin_ballot(context: &mut Ctx<'_>, node: &mut Node, tx: Tx) {
     }
 }
 
-/// An acceptor promises.
+/// Handles an acceptor's promise (phase 1b).
 pub fn on_phase_1b(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -81,7 +82,8 @@ pub fn on_phase_1b(
     if leading.proposes {
         return;
     }
-    // Whoever promised an earlier one may have accepted votes since.
+    // An acceptor that promised an earlier ballot may have accepted votes since, so that promise does not
+    // count.
     if leading.ballot != ballot && context.enforces(rules::COUNT_PRESENT_BALLOT) {
         return;
     }
@@ -97,7 +99,8 @@ pub fn on_phase_1b(
     }
 }
 
-/// Phase 2a, in every participant's instance: what may have been chosen there, or Aborted.
+/// Phase 2a: in every participant's instance, proposes the vote that may already have been chosen, or else
+/// Aborted.
 fn propose(context: &mut Ctx<'_>, node: &mut Node, tx: Tx) {
     let participants = participants_of(node, tx);
     let Some(leading) = node.leading.get_mut(&tx) else { return };
@@ -106,7 +109,8 @@ fn propose(context: &mut Ctx<'_>, node: &mut Node, tx: Tx) {
     for instance in participants.iter() {
         let vote = match found.get(&instance) {
             Some((_, vote)) if context.enforces(rules::ADOPT_ACCEPTED_VALUE) => *vote,
-            // Nothing can have been chosen; a participant that is silent shall hold up nobody.
+            // No vote can have been chosen in this instance. Propose Aborted, so that a silent participant
+            // does not block the others.
             _ => Err(Refusal::Aborted),
         };
         for to in acceptors(context).iter() {
@@ -154,13 +158,14 @@ pub fn on_phase_2b(
     }
 }
 
-/// The number of acceptors that is enough: any two quorums must share one.
+/// The size of a quorum of acceptors: a majority, so that any two quorums intersect, or 1 if that rule is
+/// off.
 fn quorum(context: &mut Ctx<'_>) -> u32 {
     let majority = majority(context);
     if context.enforces(rules::MAJORITY_OF_ACCEPTORS) { majority } else { 1 }
 }
 
-/// Checks that Prepared is chosen in every instance, by that many acceptors each.
+/// True if, in every participant's instance, at least `quorum` acceptors have accepted Prepared.
 fn are_prepared(
     accepted: &SortedMap<NodeId, (Vote, NodeSet)>,
     participants: NodeSet,
@@ -192,7 +197,7 @@ fn request_of(node: &Node, tx: Tx) -> Option<Request> {
     node.disk.shard.records.get(&tx).and_then(|record| record.request.clone())
 }
 
-/// Carries out a decision; whether it was news.
+/// Applies a decision at this node. Returns true if the decision was new.
 pub fn decide(context: &mut Ctx<'_>, node: &mut Node, tx: Tx, commit: bool) -> bool {
     if !node.disk.shard.decide(tx, commit) {
         return false;
@@ -211,7 +216,7 @@ pub fn decide(context: &mut Ctx<'_>, node: &mut Node, tx: Tx, commit: bool) -> b
     true
 }
 
-/// Tells the client, once, and remembers what it was told.
+/// Sends the outcome to the client, unless it was sent before, and records it.
 fn answer(context: &mut Ctx<'_>, node: &mut Node, request: &Request, outcome: Outcome) {
     if node.disk.register.settle(request, &outcome) {
         context.reply(request, Answer::Done { outcome, as_of: 0 });

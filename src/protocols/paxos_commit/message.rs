@@ -11,7 +11,7 @@ use stdx::{Phrase, phrase};
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// "Can you commit this?"
+    /// Asks a participant to vote on a transaction.
     Prepare {
         /// The transaction.
         tx: Tx,
@@ -40,25 +40,25 @@ pub enum Message {
     Phase2a {
         /// The transaction.
         tx: Tx,
-        /// The owner of the instance.
+        /// The participant whose vote this Paxos instance decides.
         instance: NodeId,
         /// The ballot.
         ballot: Ballot,
-        /// Prepared, or why not.
+        /// The vote: Prepared, or the reason for Aborted.
         vote: Vote,
     },
-    /// An acceptor has accepted that.
+    /// An acceptor reports that it has accepted a vote.
     Phase2b {
         /// The transaction.
         tx: Tx,
-        /// The owner of the instance.
+        /// The participant whose vote this Paxos instance decides.
         instance: NodeId,
         /// The ballot.
         ballot: Ballot,
-        /// The accepted votes.
+        /// The accepted vote.
         vote: Vote,
     },
-    /// The decision.
+    /// Announces whether a transaction commits or aborts.
     Decision {
         /// The transaction.
         tx: Tx,
@@ -67,9 +67,9 @@ pub enum Message {
     },
 }
 
-/// The kind of a vote or a proposal.
+/// The index in `KINDS` of `Phase2a`, which carries a vote or a proposal.
 pub const PHASE_2A: u8 = 3;
-/// The kind of an acceptance.
+/// The index in `KINDS` of `Phase2b`, which reports an acceptance.
 pub const PHASE_2B: u8 = 4;
 
 /// The kinds of message, in the order of [`Message::kind`].
@@ -107,7 +107,7 @@ impl Message {
         }
     }
 
-    /// The message in words.
+    /// The human-readable label of the message.
     pub fn label(&self) -> MessageLabel {
         let mut fields = vec![Field::new("transaction", self.tx())];
         let tx = self.tx();

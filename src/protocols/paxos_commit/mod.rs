@@ -1,37 +1,35 @@
-//! Paxos Commit: the coordinator's decision is kept by 2F + 1 acceptors, so that F crashes block
-//! nobody.
+//! Paxos Commit: the coordinator's decision is kept by 2F + 1 acceptors, so that F crashes block nobody.
 //!
-//! **Problem.** A transaction takes effect on all its shards or on none, and no single crash, of
-//! whatever node, keeps the others from learning which; with no assumption about time for safety.
+//! **Problem.** A transaction takes effect on all its shards or on none, and no single crash, of whatever
+//! node, keeps the others from learning which; with no assumption about time for safety.
 //!
-//! **Roles.** Shards of the [`super::bank`] take part as *participants* (the paper's resource
-//! managers). The first 2F + 1 nodes are *acceptors*. n1 gives transactions their numbers and is
-//! the first *leader*; any other node becomes leader where no decision comes. One node may have
-//! several roles; what it tells itself is not a message.
+//! **Roles.** Shards of the [`super::bank`] take part as *participants* (the paper's resource managers). The
+//! first 2F + 1 nodes are *acceptors*. n1 gives transactions their numbers and is the first *leader*; any
+//! other node becomes leader where no decision comes. One node may have several roles; what it sends to
+//! itself is handled directly, without a message.
 //!
-//! **Phases.** Each participant's vote is decided by an instance of Paxos of its own.
-//! [`participant`]: in ballot 0 it proposes Prepared or Aborted itself, by phase 2a to all
-//! acceptors. [`acceptor`]: accepts and tells n1 (phase 2b). [`leader`]: a vote is *chosen* when a
-//! majority has accepted it in one ballot; Prepared in every instance means commit, Aborted in one
-//! means abort. Where votes or decision do not come, a node leads in a ballot of its own: phase 1
-//! asks the acceptors for promises and what they accepted; phase 2 proposes that again in each
-//! instance, or Aborted where nothing was accepted.
+//! **Phases.** Each participant's vote is decided by an instance of Paxos of its own. [`participant`]: in
+//! ballot 0 it proposes Prepared or Aborted itself, by phase 2a to all acceptors. [`acceptor`]: accepts and
+//! tells n1 (phase 2b). [`leader`]: a vote is *chosen* when a majority has accepted it in one ballot;
+//! Prepared in every instance means commit, Aborted in one means abort. Where votes or decision do not come,
+//! a node leads in a ballot of its own: phase 1 asks the acceptors for promises and what they accepted; phase
+//! 2 proposes that again in each instance, or Aborted where nothing was accepted.
 //!
-//! **Why it is safe**, in one breath: two majorities of acceptors share one, so a later leader hears
-//! of every vote that was chosen and proposes it again, and nothing that it did not hear of can be
-//! chosen any more below its ballot; so each instance has one outcome, and all who learn the
-//! outcomes decide alike. Every sentence that this needs is one of [`rules::RULES`].
+//! **Why it is safe**, in short: two majorities of acceptors share one, so a later leader hears of every vote
+//! that was chosen and proposes it again, and nothing that it did not hear of can be chosen any more below
+//! its ballot; so each instance has one outcome, and all who learn the outcomes decide alike. Every condition
+//! that this argument needs is one of [`rules::RULES`].
 //!
-//! **F crashes, not F lost disks**: an acceptor that starts with an empty one has forgotten its promises and
-//! what it accepted, and a leader that asks it can abort what is committed.
+//! **It tolerates F crashes, but not F lost disks**: an acceptor that starts with an empty disk has forgotten
+//! its promises and what it accepted, and a leader that asks it can abort what is committed.
 //!
-//! **Two-phase commit is the case F = 0**: one acceptor, n1, whose disk is the coordinator's log;
-//! when it crashes, all wait for it.
+//! **Two-phase commit is the case F = 0**: one acceptor, n1, whose disk is the coordinator's log; when it
+//! crashes, all wait for it.
 //!
-//! **Left out.** Transactions begin at n1 alone; while it is crashed those under way end, and new
-//! ones wait. Acceptors do not bundle their messages, and send to the leader only ("Faster Paxos
-//! Commit" is not here). The rules of isolation and of restarts are those of two-phase
-//! commit, and can be switched off there.
+//! **Left out.** Transactions begin at n1 alone; while it is crashed those in progress still finish, and new
+//! ones wait. Acceptors do not bundle their messages, and send to the leader only ("Faster Paxos Commit" is
+//! not here). The rules of isolation and of restarts are those of two-phase commit, and can be switched off
+//! there.
 //!
 //! **Source.** Gray and Lamport, *Consensus on Transaction Commit*, ACM TODS 31(1), 2006 ("GL").
 
@@ -62,7 +60,7 @@ use crate::protocol::{Answer, Cluster, Context, Descriptor, Protocol, Request, T
 use consistency::Model;
 use stdx::{Phrase, phrase};
 
-/// A node leads what it hears nothing of.
+/// The timer after which a node that has heard no decision on a transaction becomes its leader.
 pub const IN_DOUBT: TimerId = TimerId(0);
 
 type Ctx<'a> = Context<'a, PaxosCommit>;
@@ -196,7 +194,8 @@ impl Protocol for PaxosCommit {
 
     fn waits_for_disk(&self, message: &Message, rules: RuleSet) -> bool {
         match message {
-            // A registered transaction, a round that is never begun twice, a decision.
+            // These always wait for the disk: they depend on a recorded transaction, a round number that must
+            // never be reused, or a recorded decision.
             Message::Prepare { .. } | Message::Phase1a { .. } | Message::Decision { .. } => true,
             Message::Phase2a { .. } => rules.contains(rules::DURABLE_VOTE),
             Message::Phase1b { .. } | Message::Phase2b { .. } => {
@@ -220,7 +219,7 @@ impl Protocol for PaxosCommit {
                 rules.contains(rules::KEEP_PROMISES)
                     && acceptor.is_some_and(|acceptor| *ballot < acceptor.promised)
             }
-            // These are always answered, once the decision is known.
+            // These are never obsolete: once the decision is known, they are answered with it.
             Message::Prepare { .. } | Message::Phase1a { .. } => false,
         }
     }
@@ -264,7 +263,7 @@ impl Protocol for PaxosCommit {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
-        // The rows show what Paxos has brought about.
+        // Delivered Paxos messages leave no trace, because the figure's rows already show their effect.
         super::arrows::with_chosen(figure::figure(seen), seen, |_, message, has_arrived| {
             !has_arrived || matches!(message, Message::Prepare { .. } | Message::Decision { .. })
         })
@@ -358,7 +357,7 @@ impl Protocol for PaxosCommit {
         vec![Meter { name: "acceptors not crashed", value: up as u64, of: acceptors.into() }]
     }
 
-    /// `a=100 b=50`: the accounts of a shard.
+    /// Parses a shard's initial accounts, such as `a=100 b=50`.
     fn parse_disk(&self, words: &[&str], _: u16) -> Result<Disk, Phrase> {
         Ok(Disk { shard: bank::parse_accounts(words)?, ..Disk::default() })
     }

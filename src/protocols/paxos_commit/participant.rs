@@ -8,7 +8,7 @@ use crate::model::ids::{NodeId, NodeSet};
 use crate::protocol::Request;
 use crate::protocols::bank::{self, State, Tx};
 
-/// Asked for a vote: sends it to all acceptors, itself among them where it is one.
+/// Handles a `Prepare`: votes, and sends the vote to all acceptors, including this node if it is one.
 pub fn on_prepare(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -26,7 +26,7 @@ pub fn on_prepare(
             }
             vote
         }
-        // A copy of an old message.
+        // The transaction is already decided, so this `Prepare` is a late duplicate.
         Some(State::Committed) => {
             return context.send(from, Message::Decision { tx, commit: true });
         }
@@ -39,9 +39,10 @@ pub fn on_prepare(
     }
 }
 
-/// The decision.
+/// Handles a `Decision` by applying it to this shard.
 pub fn on_decision(context: &mut Ctx<'_>, node: &mut Node, tx: Tx, commit: bool) {
-    // A commit that it knows nothing of it has forgotten: there is nothing that it could do.
+    // A commit of an unknown transaction means that this node has lost its record, so it has no changes to
+    // apply.
     if !commit || node.disk.shard.state(tx).is_some() {
         leader::decide(context, node, tx, commit);
     }

@@ -7,8 +7,8 @@ use crate::model::ids::{NodeId, NodeSet};
 use crate::protocols::bank::{COORDINATOR, Reads, Register, Shard, Tx, Vote};
 use stdx::sorted_map::SortedMap;
 
-/// A ballot: a round and the node that leads it. Round 0 is every participant's own; its answers
-/// come to n1.
+/// A ballot: a round and the node that leads it. In round 0 each participant proposes its own vote, and the
+/// acceptors reply to n1.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ballot {
     /// The round.
@@ -17,14 +17,14 @@ pub struct Ballot {
     pub node: NodeIndex,
 }
 
-/// A node's place; n1 by default.
+/// A node's index. The default, 0, is n1.
 pub type NodeIndex = u16;
 
 impl Ballot {
     /// The ballot in which participants vote.
     pub const ZERO: Ballot = Ballot { round: 0, node: COORDINATOR.0 };
 
-    /// The node that counts what is accepted in it.
+    /// The leader of the ballot, which counts its acceptances.
     pub fn leader(self) -> NodeId {
         NodeId(self.node)
     }
@@ -47,7 +47,7 @@ pub type Accepted = SortedMap<NodeId, (Ballot, Vote)>;
 /// The state of an acceptor for one transaction.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Acceptor {
-    /// No ballot below this one counts any more.
+    /// The highest ballot promised. Lower ballots are ignored.
     pub promised: Ballot,
     /// The accepted votes.
     pub accepted: Accepted,
@@ -58,7 +58,7 @@ pub struct Acceptor {
 pub struct Disk {
     /// Accounts, and a record of each transaction.
     pub shard: Shard,
-    /// At n1: numbers given, and what clients were told.
+    /// Used at n1: the transaction counter and the replies to clients.
     pub register: Register,
     /// The last round that this node began.
     pub round: u32,
@@ -71,7 +71,7 @@ pub struct Disk {
 pub struct Node {
     /// The state that survives a crash.
     pub disk: Disk,
-    /// True if it begins transactions.
+    /// True if this node is the coordinator, which starts transactions.
     pub coordinates: bool,
     /// The transactions that it leads.
     pub leading: SortedMap<Tx, Leading>,
@@ -86,9 +86,9 @@ pub struct Leading {
     pub ballot: Ballot,
     /// The acceptors that have promised it; none needs to promise ballot 0.
     pub promised: NodeSet,
-    /// True if the promises were enough, and values are proposed.
+    /// True once a quorum has promised and the leader has proposed values.
     pub proposes: bool,
-    /// The value of the highest ballot that it was told of, for each instance.
+    /// For each instance, the vote with the highest ballot that any promise has reported.
     pub found: Accepted,
     /// The acceptors that have accepted in its ballot, for each instance, and the vote.
     pub accepted: SortedMap<NodeId, (Vote, NodeSet)>,
@@ -111,7 +111,7 @@ pub fn acceptors(context: &Ctx<'_>) -> NodeSet {
     NodeSet::all((acceptor_count(context.settings) as u16).min(context.node_count))
 }
 
-/// The size of a majority of them: F + 1.
+/// The size of a majority of the acceptors: F + 1.
 pub fn majority(context: &Ctx<'_>) -> u32 {
     context.setting(rules::FAULTS) + 1
 }

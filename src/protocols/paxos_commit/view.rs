@@ -1,4 +1,4 @@
-//! The view of a node of Paxos Commit for a person.
+//! The human-readable view of a Paxos Commit node's state.
 
 use super::message::word;
 use super::state::{Acceptor, Disk, Node};
@@ -6,7 +6,7 @@ use crate::model::view::{Field, NodeView, Shape};
 use crate::protocols::bank::{self, State, Tx};
 use stdx::{Phrase, phrase};
 
-/// A running node.
+/// The view of a running node.
 pub fn node_view(node: &Node) -> NodeView {
     let mut view = disk_view(&node.disk);
     let shard = &node.disk.shard;
@@ -32,7 +32,7 @@ pub fn node_view(node: &Node) -> NodeView {
     if !node.reads.waiting.is_empty() {
         view.volatile.push(Field::new("reads waiting", node.reads.waiting.len()));
     }
-    // The role may say it already.
+    // Skip the transaction's state if the node's role already shows the same word.
     if let Some((tx, record)) = first.filter(|(_, record)| record.state.word() != view.role) {
         view.badges.insert(0, Phrase::field(&tx, &record.state.word()));
     }

@@ -1,4 +1,4 @@
-//! Paxos Commit's words for a step.
+//! The sentences that describe a step of Paxos Commit to the user.
 
 use super::state::{Disk, acceptor_count};
 use super::{Message, Node, PaxosCommit, rules};
@@ -41,7 +41,8 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
             let (tx, _) = is.shard.undecided().next()?;
             let acceptors = acceptor_count(step.after.settings());
             Some(match new.leading.get(&tx) {
-                // The general clause about reachable nodes would omit those that are no acceptors.
+                // Count acceptors explicitly: the generic clause about reachable nodes does not fit when some
+                // nodes are not acceptors.
                 Some(_) if acceptors < step.all_nodes().len() => does(phrase!(
                     "needs {0} of {1|acceptor|acceptors} to finish {2} as leader",
                     acceptors / 2 + 1,
@@ -67,7 +68,7 @@ fn completes_majority(step: &NodeStep<'_>, tx: Tx, instance: NodeId) -> bool {
     held(was) != held(is) && copies == acceptor_count(step.after.settings()) / 2 + 1
 }
 
-/// A message that has decided no transaction.
+/// Describes the handling of a message that did not decide any transaction.
 fn on_message(step: &NodeStep<'_>, old: &Node, new: &Node, message: &Message) -> Option<Wording> {
     let tx = message.tx();
     let majority = step.after.settings()[usize::from(rules::FAULTS)] + 1;

@@ -1,16 +1,17 @@
-//! The nodes that make a property false, found by asking it about changed copies of the cluster.
+//! Finds the nodes responsible for a violated property, by evaluating it on modified copies of the cluster.
 //!
-//! Values are replaced, and no node is left out: a property that counts nodes, indexes them or follows a ring
-//! means something else in a smaller cluster.
+//! Field values are replaced, but no node is removed: a property that counts nodes, indexes them or follows a
+//! ring would mean something else in a smaller cluster.
 
 use language::{Node, Program};
 
-/// The most fields of all nodes that are changed one by one.
+/// Fields are varied one at a time only if the number of nodes times the number of fields is at most this.
 const CHANGES_MAX: usize = 64;
-/// The most different values that are tried in one place.
+/// The maximum number of different replacement values that are tried for the same fields.
 const DONORS_MAX: usize = 4;
 
-/// A property that is false for these nodes.
+/// A violated property and the nodes that it was evaluated on: the input of the search for the responsible
+/// nodes.
 pub(super) struct Inquiry<'a> {
     pub program: &'a Program,
     pub nodes: &'a [&'a Node],
@@ -18,7 +19,8 @@ pub(super) struct Inquiry<'a> {
 }
 
 impl Inquiry<'_> {
-    /// The places of the nodes to blame, if the property reads these fields; none, if none stands out.
+    /// The indexes of the nodes responsible for the violation, given the fields that the property reads.
+    /// Empty if no node stands out.
     pub fn blamed(&self, fields: &[usize]) -> Vec<usize> {
         let mut causes = Vec::new();
         if self.nodes.len() * fields.len() <= CHANGES_MAX {
@@ -33,7 +35,7 @@ impl Inquiry<'_> {
         (0..self.nodes.len()).filter(|place| causes.contains(place)).collect()
     }
 
-    /// The values that may stand in for others: the initial ones, and those of the nodes.
+    /// Replacement values for these fields: their initial values, and those that the nodes have now.
     fn donors(&self, fields: &[usize]) -> Vec<Node> {
         let (initial, mut donors) = (self.program.node(0, None), Vec::new());
         for node in std::iter::once(&initial).chain(self.nodes.iter().copied()) {
@@ -45,7 +47,7 @@ impl Inquiry<'_> {
         donors
     }
 
-    /// The nodes at each of which other values in these fields would make the property true.
+    /// The nodes for which changing these fields at that node alone would make the property true.
     fn single_causes(&self, fields: &[usize]) -> Vec<usize> {
         let donors = self.donors(fields);
         let is_cause = |place: &usize| {
@@ -68,7 +70,8 @@ impl Inquiry<'_> {
             if !(self.holds)(&mixed) {
                 continue;
             }
-            // Each node gets its own values back, unless they make the property false.
+            // Restore each node's own values in turn. If that makes the property false again, the node is a
+            // cause and keeps the replacement.
             let is_cause = |place: &usize| {
                 mixed[*place] = self.nodes[*place];
                 let is_cause = !(self.holds)(&mixed);

@@ -8,15 +8,17 @@ use super::figure::datum::Datum;
 use super::inspected;
 use crate::protocol::source_code::{Change, ChangedPart, Notation};
 
-/// A collection of up to so many plain values is shown whole when its length changes.
+/// A collection of at most this many scalar values is shown whole when its length changes.
 const SHORT_LEN: usize = 3;
-/// A collection with more changed parts is shown whole.
+/// A collection with more changed parts than this is shown whole.
 const PARTS_MAX: usize = 12;
-/// Values may contain themselves, and share their parts.
+/// The maximum nesting depth of a comparison. Limits are needed because values may be cyclic or share their
+/// parts.
 const DEPTH_MAX: u8 = 16;
 const COMPARISONS_MAX: u32 = 100_000;
 
-/// A field or a part of it, with what is known of the nodes in its values.
+/// A field or a part of one: the expression that names it, and what is known about which of its numbers are
+/// node ids.
 #[derive(Clone, Default)]
 pub(super) struct Place {
     path: String,
@@ -42,7 +44,8 @@ impl Place {
     }
 }
 
-/// The changed parts of the value at one root of two graphs; none if the value is best shown whole.
+/// The parts that differ between the values at the same root of two object graphs. Empty if the value is best
+/// shown whole.
 pub(super) fn changed_parts(
     program: &Program,
     notation: Notation,
@@ -74,7 +77,8 @@ impl<'a> Comparison<'a> {
         Some(&self.graphs[side].objects[*index as usize])
     }
 
-    /// A value beyond the limits counts as changed.
+    /// True if two values are equal. Values that exceed the limits on depth or number of comparisons count as
+    /// different.
     fn is_equal(&mut self, old: &Value, new: &Value, depth: u8) -> bool {
         self.left = self.left.saturating_sub(1);
         let Some(objects) = self.object(OLD, old).zip(self.object(NEW, new)) else {
@@ -123,7 +127,7 @@ impl<'a> Comparison<'a> {
         members.into_iter().enumerate().filter(|it| !it.1.is_empty()).map(part).collect()
     }
 
-    /// `None` if two different values are best shown whole.
+    /// The parts in which two different values differ; `None` if they are best shown whole.
     fn parts(
         &mut self,
         place: &Place,
@@ -185,7 +189,8 @@ impl<'a> Comparison<'a> {
                 continue;
             }
             let mut place = place_of(self, index);
-            // A field's name says nothing of the numbers in nested collections.
+            // A field's name may imply that its members are node ids, but not that the numbers in nested
+            // collections are.
             place.is_nodes &= self.object(NEW, new).is_none();
             parts.extend(self.parts(&place, [old, new], depth).unwrap_or_else(|| {
                 let (old, new) =
@@ -202,7 +207,8 @@ impl<'a> Comparison<'a> {
         Some(parts)
     }
 
-    /// The slice between the common beginning and the common end of two sequences.
+    /// The changes between two sequences: the slice that lies between their common prefix and their common
+    /// suffix.
     fn sequence(
         &mut self,
         place: &Place,
@@ -215,7 +221,7 @@ impl<'a> Comparison<'a> {
         let end =
             old[start..].iter().rev().zip(new[start..].iter().rev()).take_while(equal).count();
         let slices = [old, new].map(|all| make(all[start..all.len() - end].to_vec()));
-        // Only members that are inserted before others need their position.
+        // The position is shown only if members were inserted before the end.
         let path = match end > 0 && !slices[NEW].is_empty() {
             true => format!("{}[{start}:{}]", place.path, old.len() - end),
             false => place.path.clone(),
@@ -264,7 +270,7 @@ impl<'a> Comparison<'a> {
         };
         let mut parts = self.members(&values[OLD], &values[NEW], &at_key, depth)?;
         parts.extend(self.membership(place, unmatched(old, new, &matches).map(Object::Dict)));
-        // Only the order of the keys may have changed.
+        // If no part differs, only the order of the keys changed, and the value is shown whole.
         Some(parts).filter(|parts| !parts.is_empty())
     }
 }

@@ -1,5 +1,5 @@
-//! The invariants of a written protocol, and what must hold once all is repaired. A text says what must be
-//! so; the sentence that says why it is not is made here.
+//! Checks the invariants and liveness properties of a user-defined protocol. Its source code states what must
+//! hold; this module builds the sentence that explains a violation.
 
 use std::any::Any;
 use std::borrow::Cow;
@@ -16,9 +16,9 @@ use crate::model::view::Meter;
 use crate::protocol::{Cluster, seen};
 use stdx::{Phrase, Say, phrase};
 
-/// The most nodes that a sentence names.
+/// The maximum number of nodes named in the explanation of a violation.
 const NAMED_MAX: usize = 4;
-/// The most work spent on finding those nodes, for one property.
+/// The maximum interpreter work spent on finding the nodes responsible for one violated property.
 const BLAME_WORK_MAX: u64 = 500_000;
 
 /// A node as a property sees it.
@@ -30,7 +30,7 @@ struct Member<'a> {
 }
 
 impl<'a> Member<'a> {
-    /// Of a running node, or of the disk of a crashed one.
+    /// Creates a member from `state`, which is a running `Node` or the `Disk` of a crashed one.
     fn new(code: &Code, setup: &Setup, id: NodeId, state: &'a dyn Any) -> Self {
         match state.downcast_ref::<Node>() {
             Some(node) => {
@@ -49,7 +49,8 @@ impl<'a> Member<'a> {
 pub(super) struct Checked<'a> {
     code: &'a Code,
     property: &'a Handler,
-    /// All nodes if it can see them, or else the running honest ones: nothing is promised of liars.
+    /// The nodes that the property is checked on: all if it reads all nodes, or else the running honest ones,
+    /// since nothing is guaranteed of Byzantine nodes.
     members: Vec<Member<'a>>,
     before: Vec<Member<'a>>,
     messages: Vec<(u16, u16, &'a language::Message)>,
@@ -59,8 +60,8 @@ pub(super) struct Checked<'a> {
     setup: Setup,
 }
 
-/// The messages in flight, in an order that tells nothing of the run: states that a search takes for one
-/// must get one verdict. Those on an ordered link keep their order.
+/// The messages in flight, in a canonical order that does not depend on the run: states that a search treats
+/// as equal must get the same verdict. Messages on a FIFO link keep their order.
 fn messages<'a>(
     code: &Code,
     cluster: &Cluster<'a, Python>,
@@ -102,7 +103,7 @@ impl<'a> Checked<'a> {
         }
     }
 
-    /// The `eventually_` functions.
+    /// The protocol's liveness properties (its `eventually_` functions) that apply to this cluster.
     pub fn goals(cluster: &Cluster<'a, Python>) -> impl Iterator<Item = Self> {
         let of = move |code: &'a Code| {
             code.program.goals.iter().map(move |goal| Self::new(code, cluster, goal))
@@ -110,7 +111,7 @@ impl<'a> Checked<'a> {
         code_in(cluster).into_iter().flat_map(of).filter(Self::has_subject)
     }
 
-    /// False if it speaks of running nodes alone, and none runs.
+    /// False if the property is only about running nodes, and no honest node is running.
     pub fn has_subject(&self) -> bool {
         let property = self.property;
         self.members.iter().any(|member| member.is_up && !member.is_liar)
@@ -135,7 +136,7 @@ impl<'a> Checked<'a> {
         })
     }
 
-    /// Gives `visit` what the property would see if the members had these states.
+    /// Calls `visit` with the inputs that the property would get if the nodes had these states.
     pub fn with_inputs<T>(
         &self,
         states: &[&Graph],
@@ -155,8 +156,8 @@ impl<'a> Checked<'a> {
         visit(&snapshot, self.setup.surroundings(&mut random))
     }
 
-    /// Why it does not hold, if `blames` with the nodes and values at fault; `None` where it holds.
-    /// `actor` is the node whose step made an invariant false.
+    /// Explains why the property does not hold; `None` if it holds. With `blames`, the explanation names the
+    /// responsible nodes and values. `actor` is the node whose step made an invariant false.
     pub fn reason(&self, blames: bool, actor: Option<(NodeId, &dyn Any)>) -> Option<Phrase> {
         let (Checked { code, property, .. }, states) = (self, self.states());
         let why = match self.verdict_on(&states) {
@@ -172,7 +173,8 @@ impl<'a> Checked<'a> {
         let why = property.about.as_deref().unwrap_or(&property.name);
         let fields = code.program.fields_read_by(property);
         let holds = |states: &[&language::Node]| self.verdict_on(states) == Ok(Verdict::Holds);
-        // The inquiry must not use up the work that other invariants of the action need.
+        // Finding the responsible nodes has its own work limit, so that it does not use up the work that the
+        // action's other invariants need.
         let meter = stdx::meter::Meter::start(BLAME_WORK_MAX);
         let mut blamed =
             Inquiry { program: &code.program, nodes: &states, holds: &holds }.blamed(&fields);
@@ -191,7 +193,7 @@ impl<'a> Checked<'a> {
             Some(_) => Phrase::Plain(words + "."),
         };
         let promise = self.with_hint(promise);
-        // `blamed_in` reads the names after “This fails” back.
+        // `blamed_in` parses the node names that follow “This fails”, so it depends on this wording.
         if let Some(clause) = explanation {
             if clause.as_str().split([' ', '’']).next().and_then(node_named).is_some() {
                 return Some(phrase!("{0} This fails: {1}.", promise, clause));
@@ -206,7 +208,7 @@ impl<'a> Checked<'a> {
             Some((id, _)) => phrase!("{0} This is false after a step of {1}.", promise, id),
             None => phrase!("{0} This is false in the present state.", promise),
         };
-        // The page knows this template (www/run/reason.js), and folds the state away.
+        // The page recognises this template (www/run/reason.js) and collapses the “State” part.
         Some(match self.values_read(&blamed) {
             values if values.is_empty() => sentence,
             values => phrase!(
@@ -232,7 +234,8 @@ impl<'a> Checked<'a> {
         )
     }
 
-    /// The clause that the invariant's `why_…` function gives at the node that acted, or else at the first.
+    /// The explanation that the invariant's `why_…` function gives, evaluated at the node that took the step,
+    /// or else at the first node.
     fn explanation(&self, actor: Option<(NodeId, &dyn Any)>) -> Option<Phrase> {
         let actor = actor.map(|(id, state)| Member::new(self.code, &self.setup, id, state));
         let actor = actor.as_ref().or(self.members.first())?;
@@ -254,7 +257,8 @@ impl<'a> Checked<'a> {
             self.code.program.reads_of(self.property, snapshot, surroundings)
         });
         let is_blamed = |node: u16| blamed.iter().any(|place| self.members[*place].id.0 == node);
-        // A loop over the nodes reads the same fields at many that have no part in the violation.
+        // A property that loops over all nodes reads the same fields at many that have no part in the
+        // violation.
         let is_by_index =
             (0..self.setup.nodes).any(|node| !self.code.program.reads_node(node, self.setup.nodes));
         let is_telling = |read: &&FieldRead| {
@@ -274,7 +278,7 @@ impl<'a> Checked<'a> {
         values
     }
 
-    /// `n1: role leader, before.term 3, term 2`.
+    /// Formats the fields that were read at a node, such as `n1: role leader, before.term 3, term 2`.
     fn facts(&self, id: NodeId, reads: &[FieldRead]) -> Phrase {
         let (program, mut facts) = (&self.code.program, Vec::new());
         for (place, field) in program.fields.iter().enumerate() {
@@ -296,7 +300,7 @@ impl<'a> Checked<'a> {
         phrase!("{0}: {1}", id, facts.join(", "))
     }
 
-    /// `n1, n2 and n4`, for places among the members.
+    /// Formats the nodes at these indexes of `members` as a list, such as `n1, n2 and n4`.
     fn names(&self, places: &[usize]) -> Phrase {
         let ids: Vec<NodeId> = places.iter().map(|place| self.members[*place].id).collect();
         match ids.as_slice() {
@@ -308,7 +312,7 @@ impl<'a> Checked<'a> {
         }
     }
 
-    /// The meter of something that must hold in the end.
+    /// A meter for a liveness property: 1 of 1 if it holds now, or else 0 of 1.
     pub fn meter(&self) -> Meter {
         let name = crate::protocols::interned::word(
             self.property.about.as_deref().unwrap_or(&self.property.name),
@@ -317,7 +321,8 @@ impl<'a> Checked<'a> {
     }
 }
 
-/// The nodes that the reason against a property blames. A violation keeps only its reason.
+/// The nodes that the explanation of a violation names as responsible. They are parsed from the text, because
+/// a violation stores nothing else.
 pub fn blamed_in(reason: &str) -> Vec<u16> {
     let mut sentences = reason.split(['.', ':']);
     let names = sentences.find_map(|it| it.strip_prefix(" This fails at "));

@@ -1,6 +1,7 @@
-//! Comments of a text: the words that people have beside a line.
+//! Extracts the comments that describe lines of a protocol's source code.
 
-/// The comment at the end of the first line whose code is meant, or the one that stands alone above it.
+/// The comment for the first line whose code satisfies `is_meant`: the one at the end of that line, or else
+/// the comment lines just above it.
 pub fn comment(source: &str, is_meant: impl Fn(&str) -> bool) -> String {
     let lines: Vec<(&str, &str)> = source.lines().map(split).collect();
     let Some(place) = lines.iter().position(|(code, _)| is_meant(code)) else {
@@ -18,7 +19,7 @@ pub fn comment(source: &str, is_meant: impl Fn(&str) -> bool) -> String {
     words.join(" ")
 }
 
-/// The code of a line, and its comment without its mark.
+/// Splits a line into its code and its comment, without the `#`.
 fn split(line: &str) -> (&str, &str) {
     let mut quote = None;
     let mut is_escaped = false;
@@ -28,7 +29,7 @@ fn split(line: &str) -> (&str, &str) {
             (Some(_), '\\') => is_escaped = true,
             (Some(open), _) if open == letter => quote = None,
             (None, '"' | '\'') => quote = Some(letter),
-            // The marks of a task describe no rule.
+            // A `#:` comment is an exercise marker, not the description of a rule.
             (None, '#') if line[place..].starts_with("#:") => return (&line[..place], ""),
             (None, '#') => return (&line[..place], line[place..].trim_matches(['#', ' '])),
             _ => {}
@@ -37,7 +38,7 @@ fn split(line: &str) -> (&str, &str) {
     (line, "")
 }
 
-/// True if code has this name, and not only as a part of another.
+/// True if `code` contains `name` as a whole identifier, not only as part of a longer one.
 pub fn is_word_in(name: &str, code: &str) -> bool {
     code.split(|c: char| !c.is_alphanumeric() && c != '_').any(|word| word == name)
 }

@@ -1,5 +1,5 @@
-//! The descriptor of a written protocol: its names, and the words that its docstrings and comments have for
-//! them.
+//! Builds the descriptor of a user-defined protocol from the names, docstrings and comments in its source
+//! code.
 
 use language::{Handler, MessageKind as Kind, Program};
 
@@ -12,23 +12,23 @@ use crate::protocol::{
 use crate::protocols::interned::{self, Lists, word};
 use consistency::Model;
 
-/// The name in scenarios.
+/// The id by which scenarios select a user-defined protocol.
 pub const ID: &str = "written";
-/// The most that a setting may be.
+/// The maximum value of a setting.
 pub const SETTING_MAX: u32 = 1_000_000;
-/// The number of nodes of a scenario that names none, and the fewest and the most.
+/// The default number of nodes, followed by the minimum and the maximum.
 pub const NODES: (u16, (u16, u16)) = (3, (1, 100));
 /// The longest title, in characters.
 const TITLE_CHARS_MAX: usize = 60;
-/// The invariant that every text has, behind its own.
+/// The built-in invariant that no handler fails. It comes after the protocol's own invariants.
 const NO_FAILURE: Invariant =
     Invariant { id: "no-failure", source: "", text: "Every handler runs to its end." };
 
-/// The invariant of a text that has an `assert`, just before that one.
+/// The built-in invariant of a protocol that uses `assert`. It comes just before `NO_FAILURE`.
 const ASSERTIONS: Invariant =
     Invariant { id: "assertions", source: "", text: "Every assert holds." };
 
-/// The descriptor before any text has been read.
+/// The placeholder descriptor used before any source code has been parsed.
 pub static EMPTY: Descriptor = Descriptor {
     id: ID,
     title: "User-defined protocols",
@@ -106,7 +106,7 @@ fn one_line(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// A name of code as a sentence: `one-vote-a-term` is “One vote a term.”
+/// Turns an identifier into a sentence: `one-vote-a-term` becomes “One vote a term.”
 fn said(name: &str) -> String {
     format!("{}.", capitalised(&name.replace(['-', '_'], " ")))
 }
@@ -136,7 +136,7 @@ fn message(kind: &Kind, source: &str) -> MessageKind {
         () if speaks_of(&["append", "entr", "value", "data", "count", "number"]) => Tone::Append,
         () => Tone::Control,
     };
-    // Whoever sends it to the sender of another message answers it.
+    // A kind of message counts as a reply if the source code sends it to the `sender` of another message.
     let reply = source.contains(&format!("send(sender, {}(", kind.name));
     MessageKind { name: word(&kind.name), tone, reply }
 }
@@ -153,18 +153,20 @@ fn invariant(handler: &Handler) -> Invariant {
     Invariant { id: word(&id(&handler.name)), source: "", text: words_of(handler) }
 }
 
-/// Names of code are joined by `_`, those of scenarios by `-`.
+/// Converts a name from source code, where words are joined by `_`, to its form in scenarios, where they are
+/// joined by `-`.
 fn id(name: &str) -> String {
     name.replace('_', "-")
 }
 
-/// A rule with the words of the comment beside it; those from “Without it” on say what happens then.
+/// A rule, described by the comment next to its `rule(…)` call. The part after “Without it” says what happens
+/// when the rule is off.
 fn rule(name: &str, source: &str) -> Rule {
     let asked = [format!("rule(\"{name}\")"), format!("rule('{name}')")];
     let words = comment(source, |code| asked.iter().any(|asked| code.contains(asked.as_str())));
     let (text, without) = words.split_once("Without it").unwrap_or((words.as_str(), ""));
     let text = if text.trim().is_empty() { said(name) } else { text.trim().to_owned() };
-    // Whoever shows it says “without it” already.
+    // “Without it” is left out here because the user interface adds these words itself.
     let without = capitalised(without.trim_start_matches([' ', ',']));
     Rule { id: word(name), source: "", text: word(&text), without: word(&without), protects: &[] }
 }

@@ -1,4 +1,4 @@
-//! An event at a node: its handler runs, and the world gets its effects.
+//! Runs a user-defined protocol's handler for an event at a node, and passes its effects to the simulator.
 
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;
@@ -14,7 +14,7 @@ use crate::protocol::{Answer, Context, TimerChange};
 use stdx::stable_hash::hash_of;
 use stdx::{Say, phrase};
 
-/// All that a draw depends on beside the node and the moment.
+/// A hash of the event, which seeds the handler's random draws together with the node and the current time.
 fn key_of(program: &language::Program, event: &Event<'_>) -> u64 {
     match event {
         Event::Start => hash_of(&0_u8),
@@ -22,7 +22,8 @@ fn key_of(program: &language::Program, event: &Event<'_>) -> u64 {
         Event::Timer(timer) => hash_of(&(2_u8, timer)),
         Event::Request { client, .. } => hash_of(&(3_u8, client)),
         Event::Command { command, node } => {
-            // Stored links replay the draws that were made with these numbers in place of a missing argument.
+            // Saved links replay draws that were seeded with these numbers in place of a missing argument, so
+            // they must not change.
             let argument = match program.commands[*command].inputs.len() {
                 _ if program.is_action(*command) => u16::MAX - 1,
                 0 => u16::MAX,
@@ -33,7 +34,7 @@ fn key_of(program: &language::Program, event: &Event<'_>) -> u64 {
     }
 }
 
-/// Runs a handler, with the world's outcomes for its choices, and leaves its record.
+/// Runs a handler, letting the simulator resolve its random and nondeterministic choices, and records them.
 fn step(context: &mut Context<'_, Python>, node: &Node, event: &Event<'_>, peers: &[Peer]) -> Step {
     let (oracle, rules, now_ms) = (context.oracle, context.rules.0, context.now_ms);
     let (me, variables) = (context.me, context.ghost_variables().clone());
@@ -50,7 +51,7 @@ fn step(context: &mut Context<'_, Python>, node: &Node, event: &Event<'_>, peers
         let name = |outcome| (least + i64::from(outcome)).to_string();
         least.wrapping_add_unsigned(outcome((u128::from(most.abs_diff(least)) + 1, true), &name))
     };
-    // For each call of `choose`, the place that it gets in the record, if any.
+    // For each call of `choose`, its index among the recorded choices, if it was recorded.
     let mut places = Vec::new();
     let mut choose = |count: usize| {
         let recorded = || shared.borrow_mut().record().choices.len();
@@ -147,7 +148,8 @@ pub(super) fn start(context: &mut Context<'_, Python>, code: Arc<Code>, disk: &D
     }
 }
 
-/// Lets an event happen to a node. One whose handler fails leaves the node as it was, and the reason in it.
+/// Handles an event at a node. If the handler fails, the node's fields stay unchanged and the error is stored
+/// in the node.
 pub(super) fn happen(context: &mut Context<'_, Python>, node: &mut Node, event: &Event<'_>) {
     let peers = context.take_peers();
     if node.is_liar {
@@ -228,7 +230,7 @@ fn carry_out(context: &mut Context<'_, Python>, node: &Node, effect: Effect) {
     }
 }
 
-/// An answer as clients understand it, by the kind of what they asked for.
+/// Converts a handler's reply to the client's `Outcome`, according to the kind of operation requested.
 fn outcome(code: &Code, kind: i64, answer: &Graph) -> Outcome {
     let kind = usize::try_from(kind).ok().and_then(|kind| OPERATION_KINDS.get(kind));
     let name = kind.map_or("", |kind| kind.name);

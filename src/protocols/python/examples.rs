@@ -11,20 +11,21 @@ mod tests;
 pub struct Example {
     /// Its name in scenarios.
     pub name: &'static str,
-    /// Where it is offered.
+    /// Where the example is listed for users.
     pub listing: Listing,
     /// Its source code.
     pub source: &'static str,
 }
 
-/// Where an example is offered.
+/// Where an example is listed for users.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Listing {
-    /// As a subject of the gallery, or a part of one.
+    /// Listed in the gallery, as a subject or a part of one.
     Gallery,
-    /// As a design to start from. It declares its cluster and budget, and fails without any of its rules.
+    /// Listed as a design for users to start from. It declares its cluster and search budget, and fails if
+    /// any of its rules is switched off.
     Design,
-    /// Nowhere: the models of `content/subjects/archive/`, and that of the course's first chapter.
+    /// Not listed: the models of `content/subjects/archive/`, and that of the course's first chapter.
     Unlisted,
 }
 
@@ -32,7 +33,7 @@ pub enum Listing {
 #[cfg(not(target_arch = "wasm32"))]
 pub const EXAMPLES: &[Example] = &include!("../../generated/python_models.rs");
 
-/// The example of a scenario that names none.
+/// The example used by a scenario that names none.
 pub(super) const DEFAULT: &str = "lock-server";
 
 #[cfg(not(target_arch = "wasm32"))]
@@ -60,7 +61,7 @@ fn checksum(source: &str) -> String {
     format!("{:08x}", crc32fast::hash(source.trim().as_bytes()))
 }
 
-/// The names that lists and hints offer.
+/// The names of the examples that are shown in lists and suggested in hints.
 pub fn listed() -> impl Iterator<Item = &'static str> {
     versions().filter(|(_, rest)| rest.starts_with("listed")).map(|(name, _)| name)
 }

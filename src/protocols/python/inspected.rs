@@ -12,15 +12,15 @@ use super::view::DATA;
 use crate::model::ids::{CLIENTS_MAX, ClientId, NodeId};
 use crate::model::view::{Field, NodeView};
 
-/// The most members of a collection, and the most values of a field, that are put into words.
+/// The maximum numbers of members of one collection, and of values in a whole field, that are formatted.
 const MEMBERS_MAX: usize = 64;
 const VALUES_MAX: usize = 512;
-/// Collections that lie deeper are left out: a value may contain itself.
+/// Collections nested deeper than this are left out, because a value may contain itself.
 const DEPTH_MAX: u8 = 4;
-/// The words of `show(…)` that name a collection of nodes, or a dictionary with nodes as its keys.
+/// The keywords of `show(…)` that name a collection of nodes, or a dictionary with nodes as its keys.
 const OF_NODES: [&str; 5] = ["node", "tally", "group", "order", "matrix"];
 
-/// Replaces the printed values in a node's view.
+/// Replaces the Python notation of the values in a node's view with the inspector's formatting.
 pub fn put_in_words(view: &mut NodeView, program: &Program, state: &Arc<Graph>, nodes: u16) {
     let words = |datum: &Datum, is_nodes| worded(program, nodes, datum, is_nodes);
     for (place, field) in program.fields.iter().enumerate() {
@@ -40,7 +40,8 @@ pub fn put_in_words(view: &mut NodeView, program: &Program, state: &Arc<Graph>, 
         }
         if DATA.contains(&&*field.name) && datum.is_dictionary() {
             for (key, value) in (0..view.data.len()).map_while(|at| datum.pair(at)) {
-                // The view has the key as the source code prints it.
+                // The view's rows are named by the key as the program prints it, so a node id must be looked
+                // up as a number.
                 let number = key.number().filter(|_| key.is_node());
                 let key = number.map_or_else(|| words(&key, false), |it| it.to_string());
                 if let Some(row) = view.data.iter_mut().find(|row| row.name == key) {
@@ -51,7 +52,7 @@ pub fn put_in_words(view: &mut NodeView, program: &Program, state: &Arc<Graph>, 
     }
 }
 
-/// Replaces the printed values of a message's fields.
+/// Replaces the Python notation of a message's fields with the inspector's formatting.
 pub fn put_fields_in_words(fields: &mut [Field], message: &Message, nodes: u16) {
     let program = &message.code.program;
     for (field, datum) in fields.iter_mut().zip(Datum::fields_of(message)) {
@@ -61,7 +62,8 @@ pub fn put_fields_in_words(fields: &mut [Field], message: &Message, nodes: u16) 
     }
 }
 
-/// True if the numbers in a field are nodes. A usual name does not tell that of a dictionary.
+/// True if the numbers in a field are node ids. For a dictionary, a conventional field name is not enough:
+/// `show(…)` must say so.
 pub fn names_nodes(program: &Program, field: &str, datum: &Datum) -> bool {
     let is_field = |value: &Value| matches!(value, Value::Text(name) if **name == *field);
     let mut shown = program.show_calls().flatten();
@@ -80,12 +82,13 @@ struct Wording<'a> {
     program: &'a Program,
     nodes: u16,
     has_clients: bool,
-    /// How many more values may be put into words.
+    /// How many more values may be formatted.
     left: usize,
 }
 
 impl<'a> Wording<'a> {
-    /// With `is_nodes`, numbers are nodes; in a dictionary, its keys.
+    /// Formats a value. With `is_nodes`, numbers are shown as node names; in a dictionary this applies to the
+    /// keys.
     fn words(&mut self, datum: &Datum, is_nodes: bool, depth: u8) -> String {
         self.left = self.left.saturating_sub(1);
         if let Some(request) = self.request(datum, depth) {
@@ -103,7 +106,7 @@ impl<'a> Wording<'a> {
             Value::Object(_) if let Some(record) = self.record(datum, depth) => record,
             Value::Object(_) if datum.len() > 0 => self.members(datum, is_nodes, depth),
             Value::Text(_) => "“”".to_owned(),
-            // A word within a collection could not be translated.
+            // Inside a collection a dash is used, because the word “none” could not be translated there.
             _ if depth > 0 => "–".to_owned(),
             _ => "none".to_owned(),
         }
@@ -115,7 +118,7 @@ impl<'a> Wording<'a> {
         self.program.dataclasses().find(|it| it.0 == *kind).map(|it| (it.1, it.2))
     }
 
-    /// `Vote(term 1 · by n2)`.
+    /// Formats a dataclass instance, such as `Vote(term 1 · by n2)`.
     fn record(&mut self, datum: &Datum, depth: u8) -> Option<String> {
         let (name, fields) = self.class_of(datum)?;
         if self.left == 0 {
@@ -150,8 +153,9 @@ impl<'a> Wording<'a> {
         all.join(if datum.is_tuple() { " · " } else { ", " })
     }
 
-    /// `A #2` for the four numbers by which handlers know the second request of client A. Among four nodes,
-    /// a field of four numbers may as well have one for each.
+    /// Formats a request id, which handlers get as four numbers: `A #2` is the second request of client A. In
+    /// a cluster of four nodes a top-level field is not formatted like this, since it may hold one number per
+    /// node.
     fn request(&self, datum: &Datum, depth: u8) -> Option<String> {
         if !(self.has_clients && (self.nodes != 4 || depth > 0) && datum.is_client()) {
             return None;

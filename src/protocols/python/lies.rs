@@ -1,5 +1,6 @@
-//! The messages that a liar can make, as a text's `def lies(nodes):` lists them. Reasons are kept words: a
-//! refusal that owned its text would make every caller of the world larger.
+//! The messages that a Byzantine node can forge, as listed by `def lies(nodes):` in the protocol's source
+//! code. Error reasons are interned strings: an error that owned its text would increase the code size of
+//! every caller of the world.
 
 use std::sync::Arc;
 
@@ -11,17 +12,18 @@ use crate::model::ids::NodeId;
 use crate::protocol::Cluster;
 use stdx::{Phrase, phrase};
 
-/// The most lies that a refusal names.
+/// The maximum number of possible forged messages that an error lists.
 const NAMED_MAX: usize = 12;
 
-/// All of them, each with its words.
+/// All messages that the Byzantine node `liar` can forge, each with its textual form.
 pub fn listed(
     cluster: &Cluster<'_, Python>,
     liar: NodeId,
 ) -> Result<Vec<(String, Message)>, Phrase> {
     let Some(code) = code_of(cluster.disk(liar)) else { return Ok(Vec::new()) };
     let setup = Arc::new(Setup::new(cluster.node_count(), cluster.settings));
-    // A signature outlives the crash of its signer, so crashed nodes are there with their disks.
+    // Crashed nodes are included, with the state on their disks, because a signature outlives the crash of
+    // its signer.
     let honest = |id: NodeId| match cluster.node(id) {
         Some(node) => (!node.is_liar).then(|| Arc::clone(&node.state)),
         None => {
@@ -41,7 +43,7 @@ pub fn listed(
     Ok(lies.into_iter().map(with_code).collect())
 }
 
-/// The one with these words.
+/// The forged message whose textual form is `claim`, or an error that lists the possible ones.
 pub fn forge(cluster: &Cluster<'_, Python>, liar: NodeId, claim: &str) -> Result<Message, Phrase> {
     let lies = listed(cluster, liar)?;
     let (kind, fields) = claim.split_at(claim.find('(').unwrap_or(0));

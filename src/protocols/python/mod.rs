@@ -1,7 +1,8 @@
-//! Protocols that people write: a text in the language of `crates/language`, run like any other protocol.
+//! User-defined protocols: source code in the language of `crates/language`, run like any other protocol.
 //!
-//! The machine is one for all texts. Which program runs is told by the values that a world holds: nodes,
-//! disks and messages carry it with them, and the first disk gets it from the world's configuration.
+//! One `Protocol` implementation serves all of them. The program to run is stored in the values that a world
+//! holds: nodes, disks and messages carry it with them, and the initial disks get it from the world's
+//! configuration.
 
 mod blame;
 mod changes;
@@ -59,7 +60,8 @@ fn code_in<'a>(cluster: &Cluster<'a, Python>) -> Option<&'a Code> {
     }
 }
 
-/// The program of a disk. A world gives each of its disks one; a disk made otherwise has the usual.
+/// The program that a disk belongs to. Every disk created by a world has one; any other disk gets the default
+/// example.
 fn code_of(disk: &Disk) -> Option<Arc<Code>> {
     let usual = || {
         let usual = read::define(Source::Usual).ok()?;
@@ -93,7 +95,8 @@ impl Protocol for Python {
         Some(read::define(source))
     }
 
-    /// The least that there is: a text that promises more says so.
+    /// The weakest consistency model is the default. A protocol that guarantees more declares it in its
+    /// source code.
     fn promises(&self, _: u16, _: &[u32]) -> Model {
         Model::Eventual
     }
@@ -295,7 +298,7 @@ impl Protocol for Python {
         inspected::put_fields_in_words(fields, message, nodes);
     }
 
-    // A source does not say what its rules protect.
+    // Always unknown: source code does not declare which invariants its rules protect.
     fn is_safety_rule(&self, _rule: RuleId, _settings: &[u32]) -> Option<bool> {
         Some(true)
     }
@@ -324,7 +327,8 @@ impl Protocol for Python {
         self.parse_disk_of(&Disk::default(), words, nodes)
     }
 
-    /// `term = 3, voted_for = 1`, as in the text's own `disk(…)`.
+    /// Parses an initial disk such as `term = 3, voted_for = 1`, in the syntax of `disk(…)` in the source
+    /// code.
     fn parse_disk_of(&self, empty: &Disk, words: &[&str], _: u16) -> Result<Disk, Phrase> {
         let code = code_of(empty).ok_or_else(|| "a protocol that can be read".to_owned())?;
         let state = code.program.disk_with(&words.join(" "));

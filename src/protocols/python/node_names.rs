@@ -1,4 +1,5 @@
-//! Node numbers as the stage names them. A text counts nodes from 0, so `leader 1` would seem to mean n1.
+//! Replaces node numbers with the names shown on the page. Source code counts nodes from 0, so `leader 1`
+//! would seem to mean n1, although it is n2.
 
 use language::Program;
 
@@ -28,7 +29,7 @@ pub fn holds_nodes(program: &Program, field: &str, is_collection: bool) -> bool 
     is_declared || if is_collection { GROUPS } else { SINGLE }.contains(&field)
 }
 
-/// `None` unless the value is a node number, or a list or set of them.
+/// Rewrites a printed node number, or a list or set of them, with node names; `None` for any other value.
 fn with_names(printed: &str) -> Option<String> {
     let numbers = printed.trim_matches(['[', ']', '{', '}']);
     let name = |number: &str| Some(NodeId(number.parse::<u8>().ok()?.into()).to_string());

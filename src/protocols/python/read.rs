@@ -1,5 +1,5 @@
-//! From a text to a protocol: beside what the language asks of a program, the playground asks that clients
-//! can call its operations, and that its names are free.
+//! Turns source code into a protocol. In addition to the language's own checks, the playground requires that
+//! clients can call its operations and that its names are not already taken.
 
 use std::sync::{Arc, OnceLock};
 
@@ -16,10 +16,11 @@ use crate::protocol::{Definition, Fault, Name, Source};
 use consistency::{MODELS, Model};
 use stdx::{Phrase, phrase};
 
-/// The constant with the name of the consistency that clients are promised.
+/// The name of the constant with which source code declares the consistency model that it guarantees to
+/// clients.
 const PROMISES: &str = "promises";
 
-/// All that is wrong with source code, by line.
+/// All errors in the source code, sorted by line.
 pub fn faults(text: &str) -> Vec<Fault> {
     let problem =
         |Fault { line, column, message }| Problem { spot: Spot { line, column }, text: message };
@@ -31,7 +32,7 @@ pub(super) fn fault_of(Problem { spot, text }: Problem) -> Fault {
     Fault { line: spot.line.max(1), column: spot.column.max(1), message: text }
 }
 
-/// Reads a text, wherever it comes from.
+/// Parses source code from any origin into a protocol definition.
 pub fn define(source: Source<'_>) -> Result<Definition, Fault> {
     static USUAL: OnceLock<Definition> = OnceLock::new();
     let at_start = |message: Phrase| Fault { line: 1, column: 1, message };
@@ -61,7 +62,7 @@ pub fn define(source: Source<'_>) -> Result<Definition, Fault> {
     }
 }
 
-/// What the language accepts and the playground does not.
+/// The errors in a program that the language accepts but the playground cannot run.
 fn misfits(program: &Program, text: &str) -> Vec<Fault> {
     let mut faults: Vec<Fault> =
         program.operations.iter().filter_map(|it| operation(it).err()).collect();
@@ -88,7 +89,7 @@ fn misfits(program: &Program, text: &str) -> Vec<Fault> {
         let message = phrase!("expected {0} to {1|node|nodes}, found {2}", least, most, nodes);
         faults.push(Fault { line: line_naming(text, "cluster"), column: 1, message });
     }
-    // A byte names each invariant, and two are the playground's.
+    // Invariants are identified by one byte, and the playground adds two of its own.
     if let Some(last) = program.invariants.get(254).filter(|_| program.design().has_asserts) {
         let message = "a protocol with an assert has at most 254 invariants".to_owned();
         faults.push(Fault { line: last.line, column: 1, message: message.into() });
@@ -97,10 +98,11 @@ fn misfits(program: &Program, text: &str) -> Vec<Fault> {
     faults
 }
 
-/// The value of `budget(…)`.
+/// The search budget that the source code declares with `budget(…)`, if any.
 pub(super) fn budget(design: &Design) -> Result<Option<Budget>, Fault> {
     let Some(kinds) = &design.budget else { return Ok(None) };
-    // Unless time passes, no deadline is ever reached.
+    // A design that reads the clock gets two waits by default: unless time passes, no deadline is ever
+    // reached.
     let mut budget = Budget::default().with(BudgetedEvent::Wait, 2 * u8::from(design.reads_clock));
     let mut text = format!("{budget},");
     for (kind, number, spot) in kinds {
@@ -182,7 +184,7 @@ fn suggests_lasting(goal: &&Handler) -> bool {
     !goal.name.starts_with("always_") && goal.name.split('_').any(is_lasting)
 }
 
-/// The names for an editor: first those of the text.
+/// The names that the editor can complete, with those defined in the source code first.
 fn names(program: &Program) -> Arc<[Name]> {
     let name = |text: &str, kind, form: String| Name { text: text.to_owned(), kind, form };
     let plain =
@@ -215,7 +217,8 @@ fn names(program: &Program) -> Arc<[Name]> {
         .collect()
 }
 
-/// The operation of a `client_` function, whose inputs are the parts that clients give.
+/// The client operation that a `client_` function handles. The function's parameters are the operation's
+/// arguments.
 fn operation(handler: &Handler) -> Result<OperationKind, Fault> {
     let fault = |message| Fault { line: handler.line, column: 1, message };
     let Some(kind) = OPERATION_KINDS.iter().find(|kind| *kind.name == *handler.name) else {
@@ -253,7 +256,7 @@ fn promised(program: &Program, text: &str) -> Result<Option<Model>, Fault> {
     })
 }
 
-/// The first line that has a name.
+/// The number of the first line that contains `name`.
 fn line_naming(text: &str, name: &str) -> u32 {
     text.lines().position(|line| is_word_in(name, line)).map_or(1, |place| place as u32 + 1)
 }

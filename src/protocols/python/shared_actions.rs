@@ -1,4 +1,4 @@
-//! The other nodes in an action that has the input `everyone`.
+//! Reads and updates the other nodes' states for an action that has the parameter `everyone`.
 
 use std::borrow::Cow;
 use std::sync::Arc;

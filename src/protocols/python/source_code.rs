@@ -1,4 +1,4 @@
-//! The answers of source code to worlds and searches.
+//! The queries that worlds and searches make of a user-defined protocol's source code.
 
 use std::any::Any;
 use std::sync::Arc;
@@ -68,11 +68,12 @@ impl SourceCode for Code {
         words.extend(
             [timers, commands, invariants, goals].into_iter().flatten().map(|it| &*it.name),
         );
-        // A reason names `eventually_always_quiet` as “quiet”.
+        // A violation's message calls `eventually_always_quiet` just “quiet”, so include that form too.
         words.extend(goals.iter().filter_map(|it| it.name.strip_prefix("always_")));
         words.extend(rules.iter().chain(settings.iter().map(|it| &it.0)).map(|name| &**name));
         for quote in ['"', '\''] {
-            // The pieces between two strings come along. They are code, which no table translates.
+            // Splitting at quotes also yields the code between two strings. That is harmless, because no
+            // translation table has an entry for it.
             words.extend(source.split(quote).filter(|piece| !piece.contains('\n')));
         }
         words.iter().flat_map(|word| [(*word).to_owned(), word.replace(['_', '-'], " ")]).collect()
@@ -247,7 +248,7 @@ impl SourceCode for Code {
                 program.design().ghost_fields.iter().map(|name| format!("ghost.{name}")).collect(),
             )
         };
-        // A node's number comes before its fields.
+        // The first root of a node's graph is its number; the fields follow.
         let roots = &graph.roots[graph.roots.len() - names.len()..];
         names.into_iter().zip(roots.iter().map(|root| magnitude(graph, root))).collect()
     }

@@ -1,5 +1,5 @@
-//! The state of nodes, disks and messages of a written protocol: values of its program, and the program,
-//! since one process runs many.
+//! The nodes, disks and messages of a user-defined protocol. Each holds values of the program and a reference
+//! to the program itself, since one process runs many programs.
 
 use std::hash::{Hash, Hasher};
 use std::sync::{Arc, OnceLock};
@@ -11,14 +11,14 @@ use crate::model::ids::NodeId;
 use crate::protocol::Descriptor;
 use stdx::added::Added;
 
-/// A protocol's text, read.
+/// A protocol's parsed source code.
 #[derive(Debug)]
 pub struct Code {
     pub(super) program: Program,
     pub(super) descriptor: &'static Descriptor,
 }
 
-/// The numbers around a node, which are the same all through a run.
+/// The number of nodes and the values of the settings, which are constant throughout a run.
 #[derive(Debug, Default)]
 pub(super) struct Setup {
     pub nodes: u16,
@@ -30,7 +30,8 @@ impl Setup {
         Setup { nodes, settings: settings.iter().map(|value| i64::from(*value)).collect() }
     }
 
-    /// A node with its disk and initial values. If these fail, its start says so, and it gets the usual ones.
+    /// A node's fields, from its disk and the initial values. If evaluating those fails, it gets the default
+    /// ones; starting the node reports the error.
     pub fn node(&self, program: &Program, id: NodeId, disk: &Disk) -> Graph {
         let disk = disk.state.as_deref();
         program
@@ -38,7 +39,7 @@ impl Setup {
             .unwrap_or_else(|_| program.node(id.0, disk))
     }
 
-    /// The surroundings of a function, with every rule on.
+    /// The environment in which a function is evaluated, with every rule switched on.
     pub fn surroundings<'a>(
         &'a self,
         random: &'a mut dyn FnMut(i64, i64) -> i64,
@@ -58,9 +59,9 @@ pub struct Node {
     pub(super) failure: Option<Arc<Phrase>>,
     /// True if that failure is an `assert`.
     pub(super) is_failed_assert: bool,
-    /// True once it was corrupted: no handler runs any more.
+    /// True once the node has become Byzantine. Its handlers no longer run.
     pub(super) is_liar: bool,
-    /// The part that survives a crash, made when it is first asked for.
+    /// The part that survives a crash, computed on first use.
     pub(super) disk: OnceLock<Disk>,
 }
 
@@ -70,7 +71,7 @@ pub struct Disk {
     pub(super) code: Option<Arc<Code>>,
     /// `None` for a node that never ran.
     pub(super) state: Option<Arc<Graph>>,
-    /// A liar stays one through crashes.
+    /// True if the node is Byzantine, which it stays across crashes.
     pub(super) is_liar: bool,
 }
 
@@ -78,7 +79,7 @@ pub struct Disk {
 #[derive(Clone, Debug)]
 pub struct Message {
     pub(super) code: Arc<Code>,
-    /// For the function that labels it.
+    /// The cluster's size and settings, which the function that labels the message needs.
     pub(super) setup: Arc<Setup>,
     pub(super) held: language::Message,
 }
@@ -96,7 +97,8 @@ impl Node {
         }
     }
 
-    /// Takes the fields that a handler left. A search ignores sharing that the program cannot observe.
+    /// Replaces the node's fields with those that a handler produced. In a search, sharing of objects that
+    /// the program cannot observe is ignored.
     pub(super) fn set_state(&mut self, mut state: Graph, is_searched: bool) {
         if is_searched {
             let program = &self.code.program;
@@ -108,7 +110,8 @@ impl Node {
         (self.state, self.disk) = (Arc::new(state), OnceLock::new());
     }
 
-    /// A liar keeps nothing, so that a search does not tell liars apart by their past.
+    /// A Byzantine node. It keeps no state, so that a search does not distinguish Byzantine nodes by their
+    /// past.
     pub(super) fn liar(code: Arc<Code>, id: NodeId) -> Self {
         let state = code.program.node(id.0, None);
         Node { is_liar: true, ..Node::new(code, Arc::default(), state) }
@@ -123,7 +126,7 @@ impl Node {
     }
 }
 
-// Worlds of one text are compared with each other, never with others: the code is no part of a state.
+// The code is not hashed, because only worlds that run the same source code are ever compared.
 
 impl Hash for Node {
     fn hash<H: Hasher>(&self, hasher: &mut H) {

@@ -1,5 +1,6 @@
-//! Symmetric designs: their check, and their states with the nodes renamed. The analysis is an eighth of the
-//! interpreter and no part of watching a run, so the interpreter's module must not reach it.
+//! Checks that a design's nodes are symmetric, and renames the nodes in its states for symmetry reduction.
+//! The analysis is an eighth of the interpreter's size and is not needed to watch a run, so it is loaded
+//! separately, and the interpreter's WebAssembly module must not call it directly.
 
 use std::hash::Hash;
 use std::sync::OnceLock;
@@ -13,7 +14,7 @@ use crate::protocol::seen;
 use crate::protocol::symmetry::Renaming;
 use stdx::stable_hash::StableHasher;
 
-/// The error is a line that tells nodes apart.
+/// A renamer of nodes or, as the error, the number of a source line that breaks the symmetry.
 type Renamed = Result<Box<dyn Renamer>, u32>;
 
 /// The entry points of the analysis.
@@ -36,7 +37,8 @@ pub fn provide() {
             }
         },
     };
-    // The optimiser would turn the only possible values into direct calls.
+    // Without `black_box`, the optimiser would turn these function pointers into direct calls, pulling the
+    // analysis into the interpreter's module.
     ANALYSIS.get_or_init(|| std::hint::black_box(analysis));
 }
 

@@ -1,5 +1,6 @@
-//! The view of a written protocol's nodes and messages. Fields with usual names are shown as what they
-//! usually are; `show(role = "…")` and its kin say it where the names are others.
+//! The view of a user-defined protocol's nodes and messages. A field with a conventional name, such as
+//! `role`, is displayed accordingly; `show(role = "…")` and similar calls do the same for fields with other
+//! names.
 
 use language::{Graph, Item, Program};
 use stdx::Phrase;
@@ -24,13 +25,14 @@ pub const LEADS: &[&str] = &["leader", "primary", "coordinator", "master", "hold
 const TRIES: &[&str] = &["candidate", "proposer", "waiting", "preparing"];
 /// The longest badge, in characters.
 const BADGE_CHARS_MAX: usize = 14;
-/// The longest field on a card, in characters, and how many of them there are.
+/// The maximum length of a field on a card, in characters, and the maximum number of such fields.
 const CELL_CHARS_MAX: usize = 22;
 const CELLS_MAX: usize = 3;
-/// Values that say nothing yet.
+/// The printed forms of values that count as empty.
 const EMPTY: [&str; 4] = ["None", "[]", "{}", "set()"];
 
-/// The places of the fields that the text says to show in this way, or of the first with a usual name.
+/// The indexes of the fields that `show(…)` names for the keyword `word`, or else of the first field with one
+/// of the `usual` names (for badges, all such fields).
 fn places<'a>(program: &'a Program, word: &'a str, usual: &'a [&str]) -> Vec<usize> {
     let place = |name: &str| program.fields.iter().position(|field| *field.name == *name);
     let said = program.shown.iter().filter(|(shown, _)| **shown == *word);
@@ -68,12 +70,13 @@ fn first_field<'a>(program: &'a Program, word: &str, usual: &[&str]) -> Option<&
     Some(&program.fields[*places(program, word, usual).first()?].name)
 }
 
-/// A field's value for the stage and for sentences. `expect` has it as the text has.
+/// A field's value for figures and step descriptions, with node names in place of numbers. A scenario's
+/// `expect` uses the value as the program has it.
 pub fn shown_value(program: &Program, state: &Graph, place: usize) -> String {
     named(program, &program.fields[place].name, program.printed(state, place + 1))
 }
 
-/// A running node.
+/// The view of a running node.
 pub fn node_view(node: &Node) -> NodeView {
     if node.is_liar {
         return NodeView { role: "liar", ..NodeView::default() };
@@ -104,7 +107,7 @@ pub fn node_picture(disk: &Disk, node: Option<&Node>) -> NodePicture {
     picture
 }
 
-/// The log, or else the fields that say something in few letters.
+/// What a node's picture shows: its log, or else the fields whose values are short and not empty.
 fn contents(disk: &Disk, node: Option<&Node>) -> NodePicture {
     let (program, state) = match (node, &disk.code, &disk.state) {
         _ if disk.is_liar => return NodePicture::default(),
@@ -143,19 +146,19 @@ fn contents(disk: &Disk, node: Option<&Node>) -> NodePicture {
     NodePicture::default().with_values(cells.collect())
 }
 
-/// Fewer letters for a printed log entry, since a long one would not be drawn at all.
+/// A shorter form of a printed log entry, since a long one would not be drawn at all.
 fn brief(program: &Program, entry: &Datum, printed: &str) -> Option<String> {
     if !entry.is_dictionary() && printed.chars().count() <= CELL_CHARS_MAX {
         return None;
     }
     match entry.is_tuple() && !program.operations.is_empty() {
-        // The last text of a client's request is mostly the value that was written.
+        // The last string in a client's request is usually the value that was written.
         true => printed.rsplit('\'').nth(1).map(str::to_owned),
         false => entry.object().map(|_| entry.words_within(false, 2)),
     }
 }
 
-/// The disk of a crashed node.
+/// The view of a crashed node, which shows only its disk.
 pub fn disk_view(disk: &Disk) -> NodeView {
     let view = match (&disk.code, &disk.state) {
         (Some(code), Some(state)) => fields_view(&code.program, state),
@@ -164,7 +167,7 @@ pub fn disk_view(disk: &Disk) -> NodeView {
     NodeView { role: "crashed", ..view }
 }
 
-/// The fields that a state has: all of them, or those of a disk.
+/// The view of the fields in a state: all fields for a running node, or the durable ones for a disk.
 fn fields_view(program: &Program, state: &Graph) -> NodeView {
     let there = state.roots.len() - 1;
     let fields = program.fields.iter().enumerate().take(there);
@@ -197,7 +200,7 @@ fn fields_view(program: &Program, state: &Graph) -> NodeView {
     }
 }
 
-/// The field that is a log, its entries, and how many of them are agreed for ever.
+/// The index of the field that is a log, its entries, and how many of them are committed.
 fn entries(program: &Program, state: &Graph) -> Option<(usize, Vec<Item>, u64)> {
     let there = state.roots.len() - 1;
     let place = *places(program, "log", LOGS).first().filter(|place| **place < there)?;
@@ -206,7 +209,7 @@ fn entries(program: &Program, state: &Graph) -> Option<(usize, Vec<Item>, u64)> 
     Some((place, program.items(state, place + 1)?, u64::try_from(committed).unwrap_or(0)))
 }
 
-/// The period of an entry: the number that it begins with.
+/// The epoch (term, ballot or view) of a log entry: the number that it begins with.
 fn period(item: &Item) -> u64 {
     item.first.and_then(|first| u64::try_from(first).ok()).unwrap_or(0)
 }
@@ -239,7 +242,8 @@ pub fn whole_log(disk: &Disk, node: Option<&Node>) -> Option<WholeLog> {
     Some(WholeLog { periods: items.iter().map(period).collect(), committed })
 }
 
-/// The term, ballot or view that a message names: a field called as that of nodes.
+/// The term, ballot or view of a message: the value of its field that has the same name as the nodes' field
+/// for it.
 pub fn period_of(message: &Message) -> u64 {
     let program = &message.code.program;
     let period = period_field(program).and_then(|period| {
@@ -250,7 +254,7 @@ pub fn period_of(message: &Message) -> u64 {
     period.unwrap_or(0)
 }
 
-/// A message: its label, and its fields as the program has them.
+/// A message's label, and its fields as the program prints them.
 pub fn label(message: &Message) -> MessageLabel {
     let Message { code, held, .. } = message;
     let kind = &code.program.messages[usize::from(held.kind)];

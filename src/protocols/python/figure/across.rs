@@ -1,4 +1,5 @@
-//! The parts that span nodes: the marks and arcs of rows, the order of a line, and a track.
+//! The parts of a figure that span several nodes: markers and arcs on rows of logs, the order of nodes in a
+//! chain, and a progress track.
 
 use super::super::view;
 use super::datum::Datum;
@@ -12,7 +13,8 @@ use crate::model::picture::{
 use crate::protocols::parts;
 use stdx::{Phrase, phrase};
 
-/// The nodes of a line. The first and the last have the words of `ends`; a lone one has both.
+/// The order of nodes that are arranged in a line. The first and the last get the labels from `show(ends =
+/// …)`; a single node gets both.
 pub fn line(sources: &Sources<'_>, call: Call<'_>, at: NodeId, nodes: &[u16]) -> Part {
     let mut order: Vec<_> =
         nodes.iter().map(|&node| Member { node, ..Member::default() }).collect();
@@ -28,10 +30,10 @@ pub fn line(sources: &Sources<'_>, call: Call<'_>, at: NodeId, nodes: &[u16]) ->
     Order { members: order, ..Order::default() }.into()
 }
 
-/// The most steps of a track.
+/// The maximum number of steps in a progress track.
 const STEPS_MAX: usize = 6;
 
-/// The steps above the nodes.
+/// The progress track that `show(track = …)` draws above the nodes.
 pub fn track(sources: &Sources<'_>, at: NodeId) -> Option<Part> {
     let steps = sources.value(sources.calls("track").next()?.1, at)?.first(STEPS_MAX);
     (!steps.is_empty()).then(|| parts::track_of(steps.iter().map(step).collect()))
@@ -52,7 +54,7 @@ fn step(datum: &Datum) -> Step {
     parts::step(&cell.text, &cell.note, state)
 }
 
-/// For each node, arrows from the last entries of its log to those that they name.
+/// For each node, arrows from the last entries of its log to the entries that they refer to.
 pub fn arcs(sources: &Sources<'_>) -> Vec<Part> {
     let Some((call, source)) = sources.calls("arcs").next() else { return Vec::new() };
     let of_node = |id: NodeId| {
@@ -70,8 +72,9 @@ pub fn arcs(sources: &Sources<'_>) -> Vec<Part> {
     sources.seen.ids().map(of_node).collect()
 }
 
-/// The leader's mark, or else the furthest one. Where a mark was further before, that stands there too. If
-/// the leader lacks entries up to there, its mark is red and its log shows the gap.
+/// Adds a marker for a log index, such as the commit index: the leader's value, or else the highest of any
+/// node. If the value was higher earlier, that index is marked too. If the leader lacks entries up to that
+/// index, the marker is red and its log shows the gap.
 pub fn marks(
     sources: &Sources<'_>,
     name: &str,
@@ -95,7 +98,8 @@ pub fn marks(
             }
         }
     }
-    // A crash that loses the number undoes no commit, so the mark stays until a new leader has its own.
+    // A crash that loses the index does not undo a commit, so the marker stays until a new leader has its own
+    // index.
     if leader.is_none() && former > now && seen.ids().any(|id| length(id) >= former) {
         (mark, now) = (Mark::new(phrase!("{0}: reached {1}", name, former), former, &[]), former);
     }
@@ -111,7 +115,7 @@ pub fn marks(
             mark.legend_after.push("not committed →".into());
         }
     }
-    // A number far beyond all logs is no index.
+    // A former value far beyond the current one is probably not a log index, so it is ignored.
     let Some(leader) = leader.filter(|_| (now + 1..=now + 16).contains(&former)) else {
         return figure.parts.push(mark.into());
     };
@@ -132,7 +136,7 @@ pub fn marks(
             log.entries.push(Entry::new(index, text.into(), 0, CellState::Missing));
         }
     }
-    // A new leader that has the entries only lags in knowing: nothing was undone.
+    // If a new leader has the entries, it just does not know yet that they are committed: nothing was undone.
     let knows = |id: &NodeId| sources.value(source, *id).and_then(|it| it.number()) == Some(former);
     let is_lagging = mark.state != MarkState::Bad;
     // The mark does not move back while a running node knows of the commit and the leader has that entry.

@@ -1,4 +1,5 @@
-//! The arrows of a written protocol's figure: its traces, and the clients whose acknowledged write is lost.
+//! The arrows in a user-defined protocol's figure: traces of recent messages, and marks on clients whose
+//! acknowledged write was lost.
 
 use super::sources::{Seen, Sources};
 use crate::model::ids::NodeId;
@@ -9,14 +10,15 @@ use crate::model::picture::{
 use crate::protocols::arrows;
 use stdx::meter::Meter;
 
-/// The figure with its arrows.
+/// Adds message traces and client annotations to a figure.
 pub fn with_arrows(figure: Picture, seen: &Seen<'_>) -> Picture {
     let _meter = Meter::start(super::WORK_MAX);
-    // Lanes draw no traces, and should not wait for them.
+    // The lanes arrangement draws no traces, so skip evaluating the protocol's functions for them.
     let code = super::super::code_of(seen.disk(NodeId(0)));
     let code = code.filter(|_| figure.arrangement != Arrangement::Lanes);
     let sources = code.as_ref().map(|code| Sources::new(seen, &code.program));
-    // A minor message leaves no trace, and what went its way before is no news either.
+    // A message that `show(main = …)` calls minor leaves no trace, and neither do the messages delivered
+    // earlier on the same link.
     let mut quiet = Vec::new();
     let mut figure = arrows::with_chosen(figure, seen, |way, message, has_arrived| {
         let is_minor = |it: &Sources<'_>| !it.is_main(way.0, &message.held);
@@ -38,8 +40,8 @@ pub fn with_arrows(figure: Picture, seen: &Seen<'_>) -> Picture {
     figure
 }
 
-/// Beside rows all ways share one gutter. The trace that stays is one to a log that has just lost entries,
-/// or else the weightiest.
+/// Keeps only one trace, because in the rows arrangement all links share one narrow margin. It keeps one to a
+/// log that has just lost entries, or else the first, which is the most important.
 fn keep_one_trace(figure: &mut Picture) {
     let has_undone = |trace: &Trace| {
         let entries = figure.tiles[usize::from(trace.to)].entries();
@@ -50,8 +52,8 @@ fn keep_one_trace(figure: &mut Picture) {
     figure.traces.truncate(1);
 }
 
-/// Marks each client whose last operation is an acknowledged write of a value that is struck out wherever a
-/// log had it.
+/// Marks each client whose last operation is an acknowledged write of a value that has been removed from
+/// every log that had it.
 fn mark_lost_writes(figure: &mut Picture, seen: &Seen<'_>) {
     for (_, record) in seen.history().latest_records() {
         let (Operation::Append { value, .. } | Operation::Put { value, .. }) = &record.operation

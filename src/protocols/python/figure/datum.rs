@@ -1,4 +1,5 @@
-//! A value of a program, and its plain words. Values may be huge or contain themselves, so all is bounded.
+//! A value of a user's program, and its formatting for display. Values may be huge or cyclic, so every
+//! operation is bounded.
 
 use std::sync::Arc;
 
@@ -8,7 +9,7 @@ use stdx::Phrase;
 use super::super::state::Message;
 use crate::model::ids::{NodeId, NodeSet};
 
-/// The most values of a collection that are put into words, and the most characters of a text.
+/// The maximum numbers of a collection's members, and of a string's characters, that are formatted.
 const WORDED_MAX: usize = 8;
 const CHARS_MAX: usize = 40;
 /// The most numbers that are taken from a range.
@@ -32,7 +33,7 @@ impl Datum {
         Some(Datum { nodes, ..Datum::root(Arc::clone(state), place + 1)? })
     }
 
-    /// A value among the objects of a graph.
+    /// Wraps a value together with the object graph that it refers to.
     pub fn new(graph: Arc<Graph>, value: Value, nodes: NodeNumbers) -> Self {
         Datum { graph, value, nodes }
     }
@@ -50,7 +51,7 @@ impl Datum {
         Datum { graph: Arc::clone(&self.graph), value, nodes }
     }
 
-    /// True if the source code puts only the numbers of nodes here.
+    /// True if the source code stores only node ids in this position.
     pub fn is_node(&self) -> bool {
         self.nodes.is_node()
     }
@@ -81,7 +82,7 @@ impl Datum {
         matches!(self.object(), Some(Object::Dict(_)))
     }
 
-    /// The key and the value at a place. Outside dictionaries the place is the key.
+    /// The key and the value at an index of a collection. Except in a dictionary, the key is the index.
     pub fn pair(&self, place: usize) -> Option<(Datum, Datum)> {
         let key = Value::Int(place as i64);
         let (key, value) = match self.object()? {
@@ -118,13 +119,14 @@ impl Datum {
         nodes
     }
 
-    /// Without brackets and quotation marks; empty for `None` and for what is empty.
+    /// Formats the value without brackets or quotation marks. The result is empty for `None` and for empty
+    /// values.
     pub fn words(&self, is_nodes: bool) -> Phrase {
         super::label::phrase(self, &|_| None)
             .unwrap_or_else(|| self.words_within(is_nodes, 2).into())
     }
 
-    /// Collections that lie deeper are left out.
+    /// Formats the value, leaving out collections that are nested deeper than `depth`.
     pub fn words_within(&self, is_nodes: bool, depth: u8) -> String {
         match &self.value {
             Value::None | Value::Symbolic(_) => String::new(),
@@ -151,7 +153,8 @@ impl Datum {
         }
     }
 
-    /// True for the four numbers by which handlers know a request. They tell a reader nothing.
+    /// True for a tuple of four numbers, the form in which handlers get the id of a client's request. It
+    /// means nothing to a reader.
     pub fn is_client(&self) -> bool {
         self.is_tuple() && self.len() == 4 && self.first(4).iter().all(|it| it.number().is_some())
     }

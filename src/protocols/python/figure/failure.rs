@@ -1,4 +1,5 @@
-//! The functions of `show(…)` that fail. The figure passes over them, so the editor and `render` ask.
+//! Finds the functions named in `show(…)` that fail. The figure silently skips them, so the editor and
+//! `render` report them from here.
 
 use language::{Problem, Value};
 
@@ -9,13 +10,14 @@ use crate::model::ids::NodeId;
 use crate::protocol::Fault;
 use stdx::meter::Meter;
 
-/// The words whose texts name no function of a node's state alone.
+/// The keywords of `show(…)` whose values do not name a function of a node's state alone.
 const PLAIN: [&str; 7] = ["sentence", "arrange", "name", "during", "message", "request", "label"];
-/// The words whose functions are asked at a message's sender.
+/// The keywords of `show(…)` whose functions are evaluated at a message's sender.
 const AT_SENDER: [&str; 2] = ["main", "phase"];
 
-/// The failures at this step, each with its node. Functions of a message get the one that has just arrived,
-/// and labels get the `sent` ones, which may never arrive.
+/// The failures of `show(…)` functions at this step, each with its node. Functions that take a message are
+/// tried on the one that has just arrived, and label functions on the `sent` messages, which may never
+/// arrive.
 pub fn all(
     seen: &Seen<'_>,
     sent: &mut dyn Iterator<Item = (NodeId, &Message)>,

@@ -1,4 +1,4 @@
-//! The words on a message in flight: those that `show(message = …)` gives, or else its kind with its fields.
+//! The label of a message in flight: the one that `show(message = …)` gives, or else its kind and fields.
 
 use std::sync::Arc;
 
@@ -14,11 +14,12 @@ use stdx::{Phrase, phrase};
 
 /// The longest label, in characters.
 const CHARS_MAX: usize = 26;
-/// The longest collection that is spelled out unasked, in characters.
+/// The maximum length, in characters, of a collection that a default label lists in full.
 const MEMBERS_CHARS_MAX: usize = 10;
-/// The most values in a phrase: a template counts them with one digit.
+/// The maximum number of values in a phrase, since a template numbers its placeholders with one digit.
 const VALUES_MAX: usize = 10;
-/// The work of one function. A frame may ask for a hundred labels.
+/// The maximum interpreter work for one label function. It is small because a frame may need a hundred
+/// labels.
 const WORK_MAX: u64 = 20_000;
 
 /// The label of a message.
@@ -49,7 +50,7 @@ pub fn of_request(program: &Program, operation: &Operation) -> Option<String> {
     let (kind, values) = (operation.kind(), operation.parts());
     let call = program.show_calls().map(Call).find(|it| it.text("request") == Some(kind.name))?;
     let template: String = call.text("label")?.chars().take(2 * CHARS_MAX).collect();
-    // Every second piece stands between braces.
+    // After splitting at braces, every second piece is the name of a placeholder.
     let pieces = template.split(['{', '}']).enumerate().map(|(index, piece)| {
         let part = kind.parts.iter().position(|name| index % 2 == 1 && *name == piece);
         part.and_then(|part| values.get(part)).map_or(piece, String::as_str)
@@ -57,7 +58,7 @@ pub fn of_request(program: &Program, operation: &Operation) -> Option<String> {
     Some(pieces.collect::<String>()).filter(|label| !label.is_empty())
 }
 
-/// The colour that the text gives to a message.
+/// The colour that the protocol's source code gives to a message.
 pub fn colour(message: &Message) -> Option<u64> {
     Some(asked(message, "colour")?.number()?.min(u32::MAX.into()))
 }
@@ -66,7 +67,8 @@ fn asked(message: &Message, word: &str) -> Option<Datum> {
     Datum::root(Arc::new(evaluate(message, word)?.ok()?), 0)
 }
 
-/// The `label` or `colour` that the text gives to a message, or why its function fails.
+/// The `label` or `colour` that the protocol's source code gives to a message, or the error if its function
+/// fails.
 pub fn evaluate(message: &Message, word: &str) -> Option<Result<Graph, Box<Problem>>> {
     let _meter = Meter::start(WORK_MAX);
     let mut random = |least, _| least;
@@ -74,7 +76,7 @@ pub fn evaluate(message: &Message, word: &str) -> Option<Result<Graph, Box<Probl
     message.code.program.evaluate_label(word, &message.held, surroundings)
 }
 
-/// The name and value of each field, and whether its numbers are nodes.
+/// The name and value of each of a message's fields, and whether its numbers are node ids.
 fn fields(message: &Message) -> Vec<(&str, Datum, bool)> {
     let (program, mut fields) = (&message.code.program, Vec::new());
     let names = &program.messages[usize::from(message.held.kind)].fields;
@@ -85,8 +87,8 @@ fn fields(message: &Message) -> Vec<(&str, Datum, bool)> {
     fields
 }
 
-/// The words of `("held by {}", "A")`; `None` for a value of another form. Unlike a text that the program has
-/// put together, a phrase can be translated.
+/// Converts a tuple such as `("held by {}", "A")` to a phrase; `None` for a value of another form. Unlike a
+/// string that the program has concatenated, a phrase can be translated.
 pub fn phrase(datum: &Datum, field: &dyn Fn(&str) -> Option<Phrase>) -> Option<Phrase> {
     let parts = datum.is_tuple().then(|| datum.first(1 + VALUES_MAX))?;
     match &parts.first()?.value {
@@ -103,7 +105,7 @@ fn filled(text: &str, values: &[Datum], field: &dyn Fn(&str) -> Option<Phrase>) 
     let (mut template, mut words) = (pieces.next().unwrap_or_default().to_owned(), Vec::new());
     for piece in pieces.take(VALUES_MAX) {
         let (name, rest) = piece.split_once('}').unwrap_or((piece, ""));
-        // A value may contain its phrase, so it is not asked for one.
+        // A value may contain the phrase itself, so it is formatted as plain text to avoid endless recursion.
         let value = match name {
             "" => values.next().map(|value| value.words_within(false, 2).into()),
             _ => field(name),
@@ -118,7 +120,8 @@ fn filled(text: &str, values: &[Datum], field: &dyn Fn(&str) -> Option<Phrase>) 
     }
 }
 
-/// `Vote: term 2, granted`. Fields that say nothing are left out, and “…” stands for those without room.
+/// The default label of a message, such as `Vote: term 2, granted`. Empty fields and request ids are left
+/// out, and “…” stands for fields that do not fit.
 fn usual(message: &Message, fields: &[(&str, Datum, bool)]) -> Phrase {
     let kind = &*message.code.program.messages[usize::from(message.held.kind)].name;
     let mut told = Vec::new();

@@ -12,13 +12,14 @@ use crate::model::picture::{Cell, CellState};
 use stdx::meter::Meter;
 use stdx::{Phrase, Say, phrase};
 
-/// The words of which a text must have one to draw its own lanes.
+/// The keywords of `show(…)` that draw on lanes. A protocol adds to its lanes only if it uses one of them.
 const WORDS: [&str; 9] =
     ["stamp", "vector", "span", "band", "cut", "phase", "quorums", "coins", "main"];
-/// The most rows of a sum, and the most phases of which a node tells at once.
+/// The maximum number of rows in a sum, and of phases that a node reports at once.
 const ROWS_MAX: usize = 18;
 
-/// `None` if the text says nothing of lanes.
+/// What the protocol adds to the lanes in this step; `None` if its `show(…)` calls use none of the lane
+/// keywords.
 pub fn additions(seen: &Seen<'_>, sent: &[(NodeId, &Message)]) -> Option<LaneAdditions> {
     let code = super::super::code_of(seen.disk(NodeId(0)))?;
     let _meter = Meter::start(super::WORK_MAX);
@@ -32,7 +33,7 @@ pub fn additions(seen: &Seen<'_>, sent: &[(NodeId, &Message)]) -> Option<LaneAdd
     for mark in present.iter().filter(|mark| shown(&present, mark) == Some(mark)) {
         let former = shown(&earlier, mark);
         let is_new = match (mark.kind, former) {
-            // The column of a named stamp or tally stands before any node has a value for it.
+            // A named stamp or tally gets its column even before any node has a value for it.
             (Kind::Stamp | Kind::Tally, None) if !mark.name.is_empty() => true,
             // A node forgets its votes once it has enough; the diagram keeps them.
             (Kind::Tally, Some(former)) if !mark.cell.text.is_empty() => {
@@ -84,13 +85,14 @@ fn share_slot(one: &LaneMark, other: &LaneMark) -> bool {
     (one.kind, one.node, one.slot) == (other.kind, other.node, other.slot)
 }
 
-/// What is drawn in a mark's slot. Of tallies for different values, that is the one nearest to a quorum.
+/// The mark that is drawn in the slot of `mark`. Among tallies for different values, that is the one closest
+/// to a quorum.
 fn shown<'a>(marks: &'a [LaneMark], mark: &LaneMark) -> Option<&'a LaneMark> {
     let rivals = marks.iter().filter(|it| share_slot(it, mark));
     rivals.max_by_key(|it| (!it.cell.text.is_empty(), it.numbers.len()))
 }
 
-/// A message's phase, from `(number, name, remark)`.
+/// The phase of a message, from the tuple `(number, name, remark)` that `show(phase = …)` gives.
 fn phase(sources: &Sources<'_>, sender: NodeId, message: &Message) -> Option<Cell> {
     let (_, source) = sources.calls("phase").next()?;
     let parts = sources.value_for(source, sender, Some((sender, &message.held)))?.first(3);
@@ -98,7 +100,7 @@ fn phase(sources: &Sources<'_>, sender: NodeId, message: &Message) -> Option<Cel
     Some(Cell { at: parts.first()?.number()?, text: words(1), note: words(2), ..Cell::default() })
 }
 
-/// The stamps, spans and bands that are asked for, each with its slot.
+/// The stamps, spans and bands that `show(…)` declares, each with its slot on the lane.
 fn slots<'a>(sources: &Sources<'a>) -> impl Iterator<Item = (Kind, u64, Call<'a>, &'a str)> {
     let kinds = [(Kind::Stamp, "stamp"), (Kind::Span, "span"), (Kind::Band, "band")];
     kinds.into_iter().flat_map(move |(kind, word)| {
@@ -106,8 +108,8 @@ fn slots<'a>(sources: &Sources<'a>) -> impl Iterator<Item = (Kind, u64, Call<'a>
     })
 }
 
-/// A stamp or a span. A value that is empty or false is `Missing`, but a stamp may be a note alone. A span of
-/// a field has its call's name.
+/// The lane mark for a stamp or a span. An empty or false value gives a `Missing` cell, except that a stamp
+/// may consist of a note alone. A span whose `show(…)` call has a `name` is labelled with that name.
 fn mark_of(kind: Kind, id: NodeId, slot: u64, call: Call<'_>, datum: Option<Datum>) -> LaneMark {
     let name = call.text("name").unwrap_or_default().to_owned();
     let mut cell = datum
@@ -122,7 +124,8 @@ fn mark_of(kind: Kind, id: NodeId, slot: u64, call: Call<'_>, datum: Option<Datu
     LaneMark { name: name.into(), ..LaneMark::new(kind, id.0, slot, cell) }
 }
 
-/// The marks of the functions that are given the message which a node is about to handle.
+/// Adds the lane marks of the `show(…)` functions that take a message, evaluated on the message that a node
+/// is about to handle.
 fn receipt(before: &Sources<'_>, seen: &Seen<'_>, id: NodeId, marks: &mut Vec<LaneMark>) {
     let Some((from, message)) = seen.received(id).filter(|_| !seen.disk(id).is_liar) else {
         return;
@@ -143,7 +146,7 @@ fn receipt(before: &Sources<'_>, seen: &Seen<'_>, id: NodeId, marks: &mut Vec<La
     }
 }
 
-/// All that the nodes' fields put on the lanes at one step.
+/// All lane marks that follow from the nodes' fields at one step.
 fn state(sources: &Sources<'_>) -> Vec<LaneMark> {
     let (seen, mut marks) = (sources.seen, Vec::new());
     for id in seen.ids() {
@@ -197,7 +200,7 @@ fn needed(sources: &Sources<'_>, call: Call<'_>, id: NodeId) -> Option<u64> {
     call.number("need").or_else(|| sources.value(call.text("need")?, id)?.number())
 }
 
-/// From `(phase, nodes, outcome, value, name of the phase)`.
+/// A tally mark for a quorum, from the tuple `(phase, nodes, outcome, value, name of the phase)`.
 fn quorum(sources: &Sources<'_>, id: NodeId, row: &Datum, need: u64) -> Option<LaneMark> {
     let parts = row.first(5);
     let [text, note, name] =
@@ -208,8 +211,8 @@ fn quorum(sources: &Sources<'_>, id: NodeId, row: &Datum, need: u64) -> Option<L
     Some(LaneMark { numbers, name, ..LaneMark::new(Kind::Tally, id.0, phase, cell) })
 }
 
-/// The heaps, each from `(name, amount, state, colour)`, and their sum. That is compared with the expected
-/// one when every amount is known and none is open.
+/// Adds a mark for each amount that `show(coins = …)` gives as `(name, amount, state, colour)`, and one for
+/// their sum. The sum is compared with the expected one when every amount is known and none is open.
 fn sum(sources: &Sources<'_>, marks: &mut Vec<LaneMark>) {
     let Some((call, source)) = sources.calls("coins").next() else { return };
     let rows =

@@ -1,5 +1,5 @@
-//! The figure of a written protocol: what `show(…)` asks for, or else its log and a table of its fields.
-//! A value of the wrong type, or a function that fails, shows less and does no harm.
+//! The figure of a user-defined protocol: what `show(…)` asks for, or else each node's log and a table of its
+//! fields. If a value has the wrong type or a function fails, that part is simply left out.
 
 mod across;
 mod arrows;
@@ -23,7 +23,7 @@ use sources::{Call, Seen, Sources};
 use stdx::Phrase;
 use stdx::meter::Meter;
 
-/// The work of all functions of one figure. A frame must not wait for them.
+/// The maximum interpreter work for all functions of one figure, so that they cannot delay a frame.
 const WORK_MAX: u64 = 400_000;
 
 pub fn figure(seen: &Seen<'_>) -> Picture {
@@ -71,7 +71,8 @@ fn arranged(sources: &Sources<'_>) -> Picture {
     for id in seen.ids() {
         figure.tiles.push(tile(sources, id, word, apart == Some(id)));
     }
-    // Of what nodes may disagree about, the figure shows the opinion that counts.
+    // Where nodes may disagree, the figure shows the view of one authority: the node drawn apart, or else the
+    // leader, or else n1.
     let leader = sources.leader();
     let authority = apart.or(leader).unwrap_or(NodeId(0));
     let order = match call.text("order") {
@@ -105,7 +106,8 @@ fn arranged(sources: &Sources<'_>) -> Picture {
         }
         _ => {}
     }
-    // While keys move, the writes that once stored them are history.
+    // While keys move between nodes, the completed writes that stored them no longer matter, so their clients
+    // count as bystanders.
     if matches!(&panel, Some(Part::Ring(ring)) if ring.ticks.iter().any(|it| it.former.is_some())) {
         figure.add_bystanders(
             seen.quiet_clients(|it| it.completion.is_some() && !it.operation.is_read()),
@@ -138,7 +140,8 @@ fn label_requests(figure: &mut Picture, seen: &Seen<'_>) {
     }
 }
 
-/// A node whose role stands alone among equals gets the middle lane, so that its messages cross fewer others.
+/// If one node has a different role from all the others, gives it the middle lane, so that its messages cross
+/// fewer others.
 fn centre_hub(sources: &Sources<'_>, tiles: &mut [Tile]) {
     let (count, role) = (tiles.len(), |node| sources.declared_role(node));
     let odd: Vec<usize> = (0..count).filter(|node| role(*node) != role(count / 2)).collect();
@@ -146,7 +149,7 @@ fn centre_hub(sources: &Sources<'_>, tiles: &mut [Tile]) {
     if (1..count - 1).contains(&hub) {
         return;
     }
-    // Lanes are in the order of tiers, and within a tier in that of nodes.
+    // Lanes are sorted by tier, and within a tier by node.
     for (node, tile) in tiles.iter_mut().enumerate() {
         let is_early = if hub == 0 { node <= count / 2 } else { node < count / 2 };
         tile.tier = (is_early == (node == hub)).into();
@@ -158,7 +161,8 @@ fn tile(sources: &Sources<'_>, id: NodeId, arrangement: &str, is_apart: bool) ->
     let log = tile::log(sources, id).filter(|_| !(is_row && is_apart));
     let has_table = !is_row || is_apart || sources.calls("table").next().is_some();
     let table = has_table.then(|| tile::table(sources, id)).flatten();
-    // A table that shows the log's content makes the usual log needless.
+    // If the protocol asks for a table but not for a log, the default log is left out, since the table shows
+    // its content.
     let has_log =
         is_row || sources.calls("log").next().is_some() || sources.calls("table").next().is_none();
     let parts =
@@ -186,7 +190,8 @@ fn tile(sources: &Sources<'_>, id: NodeId, arrangement: &str, is_apart: bool) ->
         tile.chip = Chip::None;
     }
     if sources.seen.disk(id).is_liar {
-        // Its fields mean nothing. Its parts keep their room.
+        // A Byzantine node's fields mean nothing, so its parts are emptied. They stay in place to keep the
+        // layout.
         for part in &mut tile.parts {
             match part {
                 Part::Table(table) => table.rows.clear(),

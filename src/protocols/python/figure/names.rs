@@ -8,7 +8,7 @@ use super::sources::Sources;
 use crate::model::ids::NodeId;
 use crate::protocols::role_names::role_names;
 
-/// Roles that a failover exchanges.
+/// The names of roles that move between nodes in a failover.
 const CHANGING: [&str; 7] =
     ["leader", "primary", "master", "follower", "backup", "standby", "candidate"];
 
@@ -37,7 +37,8 @@ fn shown(sources: &Sources<'_>) -> Option<Vec<Phrase>> {
     Some(texts.collect())
 }
 
-/// Where nodes keep their role in a field, “primary” in `cluster(…)` only says how a node starts.
+/// The roles declared in `cluster(…)`, as node names. If nodes keep their role in a field, a role such as
+/// “primary” only says how a node starts, and is left out.
 fn declared(sources: &Sources<'_>) -> Vec<Phrase> {
     let has_role_field = view::role_field(sources.program).is_some();
     let may_change =

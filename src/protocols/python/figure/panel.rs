@@ -1,4 +1,5 @@
-//! The parts that stand beside the nodes: a hash ring, a ring of nodes, and a matrix of beliefs.
+//! The panels drawn beside the nodes: a hash ring, a ring of nodes, and a matrix of what each node believes
+//! about the others.
 
 use language::Value;
 
@@ -12,14 +13,15 @@ use crate::model::picture::{
 use stdx::{Phrase, Say, phrase};
 
 const TICKS_MAX: usize = 32;
-/// The most keys that are drawn. All are counted.
+/// The maximum number of keys drawn on a hash ring. Counts include all keys.
 const KEYS_MAX: usize = 12;
-/// The colours of a belief that differs from a node's word for itself, and of news that others lack.
+/// The colours of a belief about a node that differs from what the node says of itself (`DOUBT`), and of
+/// information that other nodes lack (`NEWS`).
 const DOUBT: u64 = 5;
 const NEWS: u64 = 2;
 
-/// A member's colour from its number, and back. The fourth colour is too close to the second for arcs
-/// that meet.
+/// Maps a ring member's number to its colour, and back. It swaps 4 and 5, because colour 4 is too similar to
+/// colour 2 for adjacent arcs.
 fn swapped(number: u64) -> u64 {
     match number {
         4 => 5,
@@ -113,12 +115,13 @@ pub fn ring(sources: &Sources<'_>, call: Call<'_>, at: NodeId, order: &[u16]) ->
     Some(Ring { members, ..ring })
 }
 
-/// The colour of the first member at or behind a tick; zero without members.
+/// The colour of the first member at or clockwise after a tick of the ring; zero if there are no members.
 fn owner(members: &[RingMember], tick: u64) -> u64 {
     members.iter().min_by_key(|it| (it.tick < tick, it.tick, it.node)).map_or(0, |it| it.colour)
 }
 
-/// Puts into the corner of each tile what the panel says of its node: its arc, or its own number.
+/// Sets the chip (the label in the corner) of each node's tile from the panel: the arc of the ring that the
+/// node owns, or its own number in the matrix.
 pub fn chips(sources: &Sources<'_>, call: Call<'_>, panel: &Part, tiles: &mut [Tile]) {
     for tile in tiles.iter_mut().filter(|tile| matches!(tile.chip, Chip::Period { .. })) {
         let chip = match panel {
@@ -157,8 +160,9 @@ fn arc(Ring { ticks, members, .. }: &Ring, known: &[u16], node: u16) -> Option<(
     Some((text, own.colour))
 }
 
-/// The journeys of tokens. A table row in the colour of a node's number shows that this node's token has come
-/// by. The row is open if the token has skipped nodes, and bad if the token was stopped.
+/// The ring of nodes, with the path that each token has travelled. A table row in the colour of a node's
+/// number shows that this node's token has passed by. The row's state is open if the token skipped nodes, and
+/// bad if the token was stopped.
 pub fn node_ring(sources: &Sources<'_>, tiles: &[Tile]) -> NodeRing {
     let count = tiles.len() as u64;
     let losses = lost_tokens(sources);
@@ -209,7 +213,8 @@ fn matrix_cell(texts: &[&dyn Say], notes: &[&dyn Say], state: CellState) -> Matr
     MatrixCell { texts, notes, colour: 0, state }
 }
 
-/// A belief is a word, or a word and a number in any order. `name` is the protocol's word for the number.
+/// The matrix cell for a belief, which is a word, or a word and a number in either order. `name` is the
+/// protocol's term for the number.
 fn belief(datum: &Datum, name: &str) -> MatrixCell {
     let parts = if datum.is_tuple() { datum.first(2) } else { vec![datum.clone()] };
     let word = parts.iter().position(|part| part.number().is_none()).unwrap_or(0);
@@ -220,7 +225,7 @@ fn belief(datum: &Datum, name: &str) -> MatrixCell {
     matrix_cell(&[&text, &format!("{text:.4}")], &[&named, &note], CellState::Settled)
 }
 
-/// A row for each node's beliefs, and a last one for the truth.
+/// The matrix of beliefs: a row for each node's beliefs about the nodes, and a last row for their true state.
 pub fn matrix(sources: &Sources<'_>, call: Call<'_>, source: &str) -> Matrix {
     let (seen, name) = (sources.seen, call.text("name").unwrap_or(""));
     let mut matrix = Matrix { name: name.to_owned(), ..Matrix::default() };

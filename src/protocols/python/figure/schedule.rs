@@ -22,7 +22,8 @@ const MALFORMED: &str =
 const MALFORMED_TEST: &str =
     "a test of an anomaly is (abbreviation, option of the setting, digits of the actions)";
 
-/// A key or a value in full: the checker must not take two long ones for the same.
+/// Formats a key or a value without shortening it, so that the checker does not mistake two long ones for the
+/// same.
 fn whole(datum: &Datum) -> Option<String> {
     match &datum.value {
         Value::Text(text) => Some(text.to_string()),
@@ -75,7 +76,7 @@ fn anomaly_test(datum: &Datum, setting: usize, options: &[Arc<str>]) -> Option<A
     Some(AnomalyTest { anomaly: whole(anomaly)?.into(), setting: (setting, value), actions })
 }
 
-/// `None` if the source shows no schedule.
+/// The schedule of transactions at this step; `None` if the protocol's source code shows none.
 pub(crate) fn of(
     code: &Code,
     cluster: &Cluster<'_, Python>,

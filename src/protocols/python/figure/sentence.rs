@@ -1,4 +1,4 @@
-//! The wording that source code gives to a step, by `show(sentence = …)`.
+//! The description that a protocol's source code gives to a step, through `show(sentence = …)`.
 
 use std::sync::Arc;
 
@@ -16,9 +16,9 @@ use stdx::{Phrase, Say, phrase};
 
 /// The longest template, in characters.
 const CHARS_MAX: usize = 200;
-/// A template numbers its values with one digit.
+/// The maximum number of values in a template, since its placeholders are numbered with one digit.
 const VALUES_MAX: usize = 10;
-/// Templates nest only so deep, because a value may contain itself.
+/// The maximum nesting depth of templates. A limit is needed because a value may contain itself.
 pub const DEPTH_MAX: u8 = 2;
 const CLAUSES_MAX: usize = 3;
 
@@ -130,7 +130,7 @@ fn event<'a>(step: &NodeStep<'a>, program: &Program) -> EventFields<'a> {
     EventFields::new(entries, None)
 }
 
-/// One clause, or a list of them.
+/// Converts a value that is one clause, or a list of clauses, to the description of a step.
 fn clauses(datum: &Datum, nodes: usize) -> Option<Form> {
     Some(Form::Does(match datum.object() {
         Some(Object::List(_)) => {
@@ -140,7 +140,7 @@ fn clauses(datum: &Datum, nodes: usize) -> Option<Form> {
     }))
 }
 
-/// A string, or a tuple of a template and its values; `None` for anything else.
+/// Converts a string, or a tuple of a template and its values, to a phrase; `None` for anything else.
 pub fn text(datum: &Datum, nodes: usize, depth: u8) -> Option<Phrase> {
     let parts = if datum.is_tuple() { datum.first(1 + VALUES_MAX) } else { vec![datum.clone()] };
     let Value::Text(source) = &parts.first()?.value else { return None };

@@ -12,10 +12,11 @@ use crate::protocol::observation::Observation;
 
 pub type Seen<'a> = Observation<'a, Python>;
 
-/// How many of the messages that a node has handled a table is asked about.
+/// How many of a node's most recently handled messages are passed to a table's function, in search of a
+/// value.
 const HANDLED_MAX: usize = 8;
 
-/// One `show(…)`.
+/// The keyword arguments of one `show(…)` call.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Call<'a>(pub &'a [(Arc<str>, Value)]);
 
@@ -36,7 +37,8 @@ impl<'a> Call<'a> {
     }
 }
 
-/// The nodes of one step. Crashed ones are there with their disks.
+/// The states of all nodes at one step, from which a figure gets its values. A crashed node is represented by
+/// its disk.
 pub struct Sources<'a> {
     pub seen: &'a Seen<'a>,
     pub program: &'a Program,
@@ -45,7 +47,7 @@ pub struct Sources<'a> {
 }
 
 impl<'a> Sources<'a> {
-    /// A node's role in `cluster(…)`. The last one repeats.
+    /// A node's role as declared in `cluster(…)`. Nodes beyond the end of the list have the last role.
     pub fn declared_role(&self, node: usize) -> Option<&'a str> {
         let roles = &self.program.design_for(self.setup.nodes, self.seen.settings()).roles;
         roles.get(node).or(roles.last()).map(|role| &**role)
@@ -70,13 +72,13 @@ impl<'a> Sources<'a> {
         self.states.len()
     }
 
-    /// The first few calls that have a word, each with what the word names.
+    /// The first four `show(…)` calls that have the keyword `word`, each with the name given for it.
     pub fn calls(&self, word: &'a str) -> impl Iterator<Item = (Call<'a>, &'a str)> + use<'a> {
         let calls = self.program.show_calls().map(Call);
         calls.filter_map(move |call| Some((call, call.text(word)?))).take(4)
     }
 
-    /// The place of a field.
+    /// The index of the field with this name.
     pub fn field(&self, name: &str) -> Option<usize> {
         self.program.fields.iter().position(|field| *field.name == *name)
     }
@@ -86,7 +88,8 @@ impl<'a> Sources<'a> {
         self.value_for(name, id, None)
     }
 
-    /// The same of a function that may ask for a message, which comes with its sender.
+    /// The value of a field, function or constant at a node, where the function may take `message`, which is
+    /// given with its sender.
     pub fn value_for(
         &self,
         name: &str,
@@ -120,9 +123,9 @@ impl<'a> Sources<'a> {
         }
     }
 
-    /// The same; of a function that asks for a message, what it said of the last one that the node handled
-    /// since it started, leaving out those of which it says `None`. In a ring of nodes the result is part of
-    /// a token's path, and so outlasts the node's crash.
+    /// The value of a field, function or constant at a node. For a function that takes a message, this is its
+    /// latest result other than `None` on the messages that the node has handled since it started. In a ring
+    /// of nodes the result is part of a token's path, and so outlasts the node's crash.
     pub fn last_value(&self, name: &str, id: NodeId) -> Option<Datum> {
         if !self.program.takes_message(name) {
             return self.value(name, id);
@@ -144,7 +147,7 @@ impl<'a> Sources<'a> {
         self.seen.backwards().take_while(|step| step.ids().any(|id| step.node(id).is_some()))
     }
 
-    /// False for a message that the text calls beside the point.
+    /// False for a message that `show(main = …)` marks as unimportant.
     pub fn is_main(&self, from: NodeId, message: &language::Message) -> bool {
         let source = self.calls("main").next();
         let answer = source.and_then(|(_, it)| self.value_for(it, from, Some((from, message))));
@@ -157,7 +160,7 @@ impl<'a> Sources<'a> {
         role.is_some_and(|role| view::LEADS.contains(&role.words(false).as_str()))
     }
 
-    /// The node that leads in the latest period.
+    /// The leader of the highest term, ballot or view.
     pub fn leader(&self) -> Option<NodeId> {
         let period = view::period_field(self.program);
         let leads = |id: &NodeId| self.leads(*id);

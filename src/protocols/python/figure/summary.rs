@@ -1,4 +1,5 @@
-//! The state of a user-defined protocol in a sentence: who leads, or else what the nodes' cards say.
+//! A one-sentence summary of a user-defined protocol's state: which node leads, or else what the nodes' cards
+//! show.
 
 use super::super::view;
 use super::sources::{Sources, field_at};
@@ -9,7 +10,7 @@ use stdx::{Phrase, phrase};
 
 /// The most groups of nodes that a caption has room for.
 const GROUPS_MAX: usize = 4;
-/// More nodes are counted, not named.
+/// The maximum number of nodes that are listed by name. A larger group is given as a count.
 const NAMES_MAX: u32 = 9;
 
 pub fn summary(sources: &Sources<'_>, tiles: &[Tile]) -> Phrase {
@@ -24,7 +25,7 @@ pub fn summary(sources: &Sources<'_>, tiles: &[Tile]) -> Phrase {
         let row = tiles[id.index()].rows().first().filter(|it| it.state == CellState::Settled)?;
         Some(row.text.clone())
     };
-    // Where a role says only what a node is for, a bar on its lane says what it does.
+    // A role may say only what a node is for; a span or band on its lane says what it is doing now.
     let bar = sources.calls("span").chain(sources.calls("band")).find(|(call, source)| {
         call.text("during").or(call.text("name")).is_none() && sources.field(source).is_none()
     });
@@ -32,9 +33,9 @@ pub fn summary(sources: &Sources<'_>, tiles: &[Tile]) -> Phrase {
     let failure = |id: NodeId| Some(phrase!("{0}: {1}", id, seen.node(id)?.failure.as_ref()?));
     let cards = || {
         let (roles, contents) = (groups(honest, &role), groups(honest, &content));
-        // A role that all share tells less than what they hold.
+        // If all nodes have the same role, their contents are more informative.
         let is_telling = roles.len() > 1 || contents.is_empty();
-        // Declared roles never change.
+        // Roles declared in `cluster(…)` never change, so they say nothing about the current state.
         let are_fixed = sources.declared_role(0).is_some();
         sentence(if is_telling && !are_fixed { &roles } else { &contents })
     };
@@ -47,7 +48,7 @@ pub fn summary(sources: &Sources<'_>, tiles: &[Tile]) -> Phrase {
         })
 }
 
-/// `None` unless a node leads, or has led lately.
+/// A sentence about the leader; `None` unless a node leads or has led recently.
 fn leadership(sources: &Sources<'_>, running: NodeSet) -> Option<Phrase> {
     let place = sources.field(view::role_field(sources.program)?)?;
     let leaders: NodeSet = running.iter().filter(|id| sources.leads(*id)).collect();
@@ -69,7 +70,7 @@ fn leadership(sources: &Sources<'_>, running: NodeSet) -> Option<Phrase> {
     })
 }
 
-/// The nodes of which the same words are said.
+/// Groups the nodes for which `words` gives the same phrase.
 fn groups(nodes: NodeSet, words: &dyn Fn(NodeId) -> Option<Phrase>) -> Vec<(NodeSet, Phrase)> {
     let mut groups: Vec<(NodeSet, Phrase)> = Vec::new();
     for id in nodes.iter() {

@@ -1,4 +1,4 @@
-//! The parts of one node: its log, its table and its tally.
+//! The parts of one node's tile in a figure: its log, its table and its tally (a counter of replies).
 
 use std::sync::Arc;
 
@@ -14,17 +14,17 @@ use crate::model::picture::{
 use crate::protocols::parts;
 use stdx::{Phrase, Say, phrase};
 
-/// The last entries of a log are cells of their own; those before are one cell.
+/// How many of a log's last entries get a cell each. All earlier entries share one cell.
 pub const ENTRIES_MAX: usize = 16;
 /// For how many steps an entry that was truncated or overwritten is still shown.
 const GONE_STEPS: usize = 24;
-/// The rows of a table, unless the text says otherwise.
+/// The default number of rows in a node's table.
 const ROWS: usize = 3;
-/// The most rows of a design, whose fields are all that it shows.
+/// The maximum number of table rows for a design, whose figure shows only its fields.
 const DESIGN_ROWS: usize = 6;
 /// The most characters of a row that fit on a card.
 const ROW_CHARS_MAX: usize = 18;
-/// The most keys that stand for a dictionary whose values have no room.
+/// The maximum number of keys listed for a dictionary whose values do not fit.
 const KEYS_MAX: usize = 4;
 const STATES: [(&str, CellState); 6] = [
     ("open", CellState::Open),
@@ -35,7 +35,8 @@ const STATES: [(&str, CellState); 6] = [
     ("now", CellState::Now),
 ];
 
-/// What a function returns for a cell: a value, or `(text, note, state, colour)` or a beginning of that.
+/// Converts a function's result to a cell. The result is a plain value, or the tuple `(text, note, state,
+/// colour)`, or a prefix of that tuple.
 pub fn described(datum: &Datum) -> Cell {
     let is_value = !datum.is_tuple() || super::label::phrase(datum, &|_| None).is_some();
     let parts = if is_value { vec![datum.clone()] } else { datum.first(4) };
@@ -58,7 +59,7 @@ fn described_row(datum: &Datum) -> Row {
     Row { text, note, colour, state, outcome, ..Row::default() }
 }
 
-/// The end of a transaction, where a source uses one of the usual words for it.
+/// The outcome of a transaction, if `word` is one of the usual words for one.
 pub fn outcome(word: &str) -> Option<Outcome> {
     match word {
         "commit" | "committed" => Some(Outcome::Success),
@@ -67,9 +68,10 @@ pub fn outcome(word: &str) -> Option<Outcome> {
     }
 }
 
-/// An entry of a field. In a protocol with periods, the number that it begins with is its period.
+/// The log cell for one element of a field. In a protocol with epochs (terms, ballots or views), the
+/// element's leading number is its epoch.
 fn entry(datum: &Datum, periods: Option<&str>) -> Entry {
-    // Entries are put into words for many steps back, so only their top is.
+    // Entries are formatted for many past steps, so only their top level is formatted, to keep this cheap.
     if !datum.has_parts() {
         return Entry::new(0, datum.words_within(false, 1).into(), 0, CellState::Settled);
     }
@@ -79,7 +81,7 @@ fn entry(datum: &Datum, periods: Option<&str>) -> Entry {
     let words: Vec<String> =
         rest.map(|it| it.words_within(false, 1)).filter(|it| !it.is_empty()).collect();
     let colour = period.unwrap_or(0).min(u32::MAX.into());
-    // Period 0 has no colour that could tell it.
+    // Epoch 0 has no colour of its own, so a note names it.
     let note = periods.filter(|_| period == Some(0)).map(|name| Phrase::field(&name, &0));
     Entry {
         note: note.unwrap_or_default(),
@@ -152,8 +154,8 @@ pub fn log(sources: &Sources<'_>, id: NodeId) -> Option<Log> {
     Some(part)
 }
 
-/// `name = value`; of a long collection, its keys or its size. What clients have written is not offered for
-/// translation.
+/// A table row `name = value`. A long collection is shown by its keys or its size. Data written by clients is
+/// not translated.
 fn row(name: &str, datum: &Datum, is_nodes: bool, is_data: bool, is_design: bool) -> Row {
     let equation = |words: &dyn Say| match is_data {
         true => format!("{name} = {}", words.said()).into(),
@@ -164,7 +166,7 @@ fn row(name: &str, datum: &Datum, is_nodes: bool, is_data: bool, is_design: bool
         return parts::row(equation(&"–"), "", 0, CellState::Missing);
     }
     let outcome = outcome(words.as_str()).filter(|_| !is_data);
-    // Without a comma, a design's collection would pass for its one member.
+    // In a design, a collection of one member gets brackets, or it would look like that member alone.
     let mut text = equation(&match datum.object().filter(|_| is_design && datum.len() == 1) {
         Some(Object::List(_)) => format!("[{words}]").into(),
         Some(set) if set.is_set() => format!("{{{words}}}").into(),
@@ -186,7 +188,8 @@ fn row(name: &str, datum: &Datum, is_nodes: bool, is_data: bool, is_design: bool
     Row { text, outcome, ..Row::default() }
 }
 
-/// The fields that a table shows unasked: the badges, or else those not shown otherwise, plain ones first.
+/// The fields that a table shows by default: those declared as badges, or else those not shown elsewhere,
+/// scalars first.
 fn usual_fields<'a>(sources: &Sources<'a>, id: NodeId) -> Vec<&'a str> {
     let program = sources.program;
     let badges = program.shown.iter().filter(|(word, _)| **word == *"badge");
@@ -213,7 +216,8 @@ fn usual_fields<'a>(sources: &Sources<'a>, id: NodeId) -> Vec<&'a str> {
     fields
 }
 
-/// The roles of a design share one list of fields, so a node with a role shows those that it has used.
+/// The fields that a design's table shows. All roles share one list of fields, so a node with a role shows
+/// only those that it has used.
 fn design_fields<'a>(sources: &Sources<'a>, id: NodeId, mut fields: Vec<&'a str>) -> Vec<&'a str> {
     let program = sources.program;
     let initial = Arc::new(sources.initial(id));
@@ -280,7 +284,7 @@ pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
         if names.is_empty() {
             cells.push(parts::row("as at the start", "", 0, CellState::Missing));
         }
-        // Room for fields that are not used yet, so that the cards stand still.
+        // Reserve rows for fields that are not used yet, so that the cards do not change size.
         rows = rows.max(ROWS.min(sources.program.fields.len()));
     }
     let size = call.and_then(|call| call.number("rows")).unwrap_or(rows.min(9) as u64);
@@ -288,7 +292,7 @@ pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
     (rows > 0).then(|| parts::table(size, cells))
 }
 
-/// The first of a node's tallies in which somebody has answered.
+/// The first of a node's tallies (counters of replies) that has at least one reply.
 pub fn tally(sources: &Sources<'_>, id: NodeId) -> Option<Tally> {
     let mut empty = None;
     for (call, source) in sources.calls("tally") {
@@ -307,7 +311,7 @@ pub fn tally(sources: &Sources<'_>, id: NodeId) -> Option<Tally> {
     empty
 }
 
-/// The text of a running node in which the user can type.
+/// The content of a running node's text editor, in which the user can type.
 pub fn editor(sources: &Sources<'_>, id: NodeId) -> Option<String> {
     sources.seen.node(id)?;
     let Value::Text(text) = sources.value(sources.calls("editor").next()?.1, id)?.value else {
