@@ -6,7 +6,7 @@ import { fetchPoster } from "./lib/poster-file.js";
 import { applyTheme, startTheme } from "./lib/theme.js";
 import { fitCaption } from "./ui/fit-caption.js";
 
-/** An address with any of these shows something else than a built-in run's figure. */
+/** The URL parameters that make the page show something other than a built-in run's figure. */
 const OTHER_CONTENT = ["protocol", "lesson", "gallery", "view", "why"];
 
 const language = startLanguage();
@@ -27,7 +27,7 @@ async function show() {
   const [words, picture, bar] = /** @type {HTMLElement[]} */ ([...root.children]);
   const [title, room] = /** @type {HTMLElement[]} */ ([...words.children]);
   const [caption, play] = [/** @type {HTMLElement} */ (room.firstElementChild), bar.children[0]];
-  // www/pages/main/takeover.js reads the wish.
+  // The button only records the click; www/pages/main/takeover.js reads its state once the run has loaded.
   play.addEventListener("click", () => (play.ariaPressed = String(play.ariaPressed !== "true")));
   if (!isLanding) {
     for (const part of [title, caption, picture]) part.replaceChildren();

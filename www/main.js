@@ -65,18 +65,18 @@ takeDrops(app, (dropped, { dataTransfer }) => {
 async function boot() {
   createToasts(part("toasts"), app);
   const showError = createErrorDialog(part("error"), app, errorNotices(app));
-  // English stands in if they cannot be fetched.
+  // English is the fallback if the translations cannot be fetched.
   const words = Promise.all([fetchWords(app.language).catch(() => {}), attachTranslator(app, app)]).then(() =>
     applyLanguage(app.language),
   );
   const core = start();
   // Its failure is reported below.
   core.catch(() => {});
-  // The run behind the gallery must not take its bandwidth.
+  // The gallery loads first, so that the run behind it does not compete for bandwidth.
   const hasShownGallery = asksForGallery() && (await showGallery(showError));
   fetchForAddress(app);
   try {
-    // Errors are told in the person's language, too.
+    // Waiting for the translations lets a failure of the core be reported in the user's language.
     await core.finally(() => words);
   } catch (error) {
     showError(error);
@@ -110,7 +110,7 @@ async function boot() {
   app.on("open", () => document.body.classList.add("ready"));
   app.on("language", () => applyLanguage(app.language));
   watchSystemTheme(() => app.emit("theme"));
-  // To go there is no other address.
+  // The skip link only moves the focus: following it would change the URL's fragment.
   document.querySelector(".skip")?.addEventListener("click", (event) => {
     event.preventDefault();
     part("bar").focus();
@@ -143,7 +143,8 @@ function loadOverlaysAhead() {
   });
   const isWanted = new Promise((resolve) => {
     void firstSign.then(resolve);
-    // They bring the buttons for a protocol's source, for a table, and for a failing run, which a link may hold.
+    // The overlays provide the buttons for a protocol's source, for a table, and for a failing run, which a link may
+    // hold.
     app.on("open", () => {
       const { hasSource, hasSessions, hasTable } = app.run.frame.figure;
       if (hasSource || hasSessions || hasTable || location.hash) resolve(null);

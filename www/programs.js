@@ -1,3 +1,3 @@
-// The page of people's own programs, as programs.html loads it.
+// The entry script of programs.html, the page for the user's own node programs.
 
 import "./pages/programs/main.js";

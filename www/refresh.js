@@ -12,7 +12,10 @@ const RELOADS_MAX = 3;
 const WAIT_MS = { least: 1000, most: 60_000 };
 
 const scripts = [...document.scripts].filter(({ src }) => src.includes("/pkg/") && src !== import.meta.url);
-/** Not those with a hash in their name: they may still be loading, and the script that added them reports a failure. */
+/**
+ * The page's style sheets, except those with a hash in their name. Those may still be loading, and the script that
+ * added them reports a failure.
+ */
 const sheets = [...document.querySelectorAll("link")].filter(({ href }) => /\/pkg\/[^.]*\.css$/.test(href));
 const timings = () => /** @type {PerformanceResourceTiming[]} */ (performance.getEntries());
 
@@ -25,7 +28,10 @@ async function contentOf(addresses, cache) {
   return Promise.all(texts.map((text) => text.catch(() => null)));
 }
 
-/** True if the server has all these files, and one is not as before. @param {string[]} addresses @param {unknown[]} before */
+/**
+ * True if the server has all these files, and the content of at least one differs from `before`.
+ * @param {string[]} addresses @param {unknown[]} before
+ */
 async function differ(addresses, before) {
   const now = await contentOf(addresses, "no-cache");
   return !now.includes(null) && now.some((text, index) => text !== before[index]);
@@ -75,7 +81,11 @@ async function refresh() {
   location.reload();
 }
 
-/** Waits for the end of an upload or an outage. @param {string} page @param {string[]} own */
+/**
+ * Polls the server, with growing delays, until it has changed files: that is, until a deployment or an outage has
+ * ended.
+ * @param {string} page @param {string[]} own
+ */
 async function awaitFiles(page, own) {
   const chunks = timings().flatMap(({ name }) => (/\/pkg\/.*\.js$/.test(name) ? name : []));
   // A new page no longer needs the old scripts, nor a new script the old chunks.

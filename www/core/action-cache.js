@@ -72,7 +72,8 @@ export class ActionCache {
   }
 
   /**
-   * The faults, rule changes and violations of a branch, in order. Each call scans further, until `complete`.
+   * The faults, rule changes and violations of a branch, in order. Each call scans a further batch of actions, until
+   * the result's `complete` is true.
    * @param {number} branch @param {number} length
    * @returns {{ faults: Fault[], violations: number[], complete: boolean }}
    */

@@ -12,9 +12,9 @@ export async function repairAddress() {
     const repaired = await callCoreAsync(() => repairedAddress(href));
     if (location.href !== href) return;
     history.replaceState(history.state, "", pathname + repaired);
-    // Language and theme are applied before the core runs.
+    // The language and theme were applied before the core started, so a repair that changes them needs a reload.
     if (pageSettings() !== settings) location.reload();
   } catch {
-    // Offline or in a sandbox the address stays, and its reader reports any damage.
+    // Offline or in a sandbox the address stays unrepaired; the code that parses it reports any damage.
   }
 }

@@ -1,7 +1,9 @@
-// Loads the core: one module for all that is shown at first, one for each protocol, and parts for the rest. Protocols
-// and parts are fetched on demand, so a call that may need one goes through `callCoreAsync`.
+// Loads the WebAssembly core: one main module for the first view, one module per protocol, and further modules
+// (“parts”) for the remaining features. Protocols and parts are fetched on demand, so a call that may need one goes
+// through `callCoreAsync`.
 
-// Not by name: a build loads this file beside the former glue, which may lack a new export.
+// A namespace import, because a build loads this file with the previous generated bindings, which may lack a new
+// export.
 import init, * as glue from "../../pkg/consensus_playground.js";
 import { failDownload } from "../lib/build.js";
 import { compiled, textOf } from "../lib/files.js";
@@ -10,12 +12,15 @@ import { compiled, textOf } from "../lib/files.js";
 const fetching = new Map();
 /** @type {Map<string, WebAssembly.Module>} */
 const modules = new Map();
-/** The files of each fetched subject, by their names in the core. @type {Map<string, Record<string, string>>} */
+/**
+ * The files of each fetched subject (a built-in protocol given as source code), by their names in the core.
+ * @type {Map<string, Record<string, string>>}
+ */
 const subjects = new Map();
 /** The user's node modules, by each name that scenarios may use. @type {Map<string, {bytes: Uint8Array, add: () => unknown}>} */
 export const userModules = new Map();
 
-/** Loads the core; tells what it exports. */
+/** Loads the WebAssembly core, and resolves to its exports. */
 export const start = () => init({ module_or_path: compiled("pkg/consensus_playground_bg.wasm") });
 
 /**
@@ -27,7 +32,8 @@ export async function fetchProtocol(id) {
 }
 
 /**
- * Begins to fetch what a run is known to need, so that it comes along with the core. Opening the run reports a failure.
+ * Starts fetching the files that a run is known to need, in parallel with the core. Errors are ignored here; they are
+ * reported when the run is opened.
  * @param {{id?: string, text?: string | null, link?: string}} source a built-in scenario's id, a scenario's text, or a link
  * @returns {Promise<string | null>} the scenario's text, if it has one
  */
@@ -46,7 +52,7 @@ export async function fetchAhead({ id, text = null, link }) {
 }
 
 const MORE = "part_more";
-/** The module that runs the subjects of pkg/subjects/. It needs their index. */
+/** The name of the module that interprets the protocol sources in pkg/subjects/. It needs that folder's index. */
 const INTERPRETER = "protocol_written";
 
 /** @param {string} name */
@@ -61,12 +67,17 @@ function addSubject(name) {
   for (const file of Object.entries(subjects.get(name) ?? {})) glue.addSubjectFile(...file);
 }
 
-/** Fetches what makes and reads links and texts, and compares. */
+/**
+ * Fetches `part_more`, the module of the core that writes and reads links and scenario texts, and makes comparisons.
+ */
 export async function fetchMore() {
   await fetchModule(MORE);
 }
 
-/** Provides the small subset of that part which opens a link, unless the whole is on its way. The core must have started. */
+/**
+ * Installs the small module that can only open links, unless `part_more`, which includes it, is loaded or being
+ * fetched. The core must have started.
+ */
 export async function fetchLinkReader() {
   if (isMoreThere()) return;
   if (fetching.has("part_link") || !fetching.has(MORE)) install("part_link", await fetchPart("link"));
@@ -80,7 +91,7 @@ export function fetchPart(id) {
   return fetchModule(`part_${id}`);
 }
 
-/** True if that is there. */
+/** True if the module `part_more` has been fetched. */
 export function isMoreThere() {
   return modules.has(MORE);
 }
@@ -101,7 +112,7 @@ function fetchModule(name) {
 }
 
 /**
- * Puts a module into the core. After a panic the core is another, and this happens again.
+ * Links a fetched module into the core. A panic replaces the core's instance, and the module is then installed again.
  * @param {string} name
  * @param {WebAssembly.Module} module
  */
@@ -156,7 +167,7 @@ async function fetchFrozen(name) {
 }
 
 /**
- * Like `callCoreAsync`, but at once: it throws if a module that it needs has not been fetched.
+ * The synchronous form of `callCoreAsync`: it throws if the call needs a module that has not been fetched.
  * @template T
  * @param {() => T} make
  * @returns {T}
@@ -182,11 +193,11 @@ export function callCore(make) {
 const texts = new Map();
 
 /**
- * The text of a shipped scenario; null where there is none of that name.
+ * The text of a built-in scenario, or null if there is none with that id.
  * @param {string} id
  */
 export async function scenarioText(id) {
-  // Nothing else is asked of the server, whatever an address says.
+  // The id may come from the page's URL, and must not make the page request any other path.
   if (!/^[\w-]+\/[\w-]+$/.test(id)) return null;
   return cachedText(`scenarios/${id}.txt`);
 }

@@ -11,7 +11,7 @@ import { DownloadError, isOutdated, reload } from "../lib/build.js";
 /** @typedef {typeof import("./playground.js").engine} Engine */
 
 /**
- * True if an exception is one of the core's own, said in words, rather than an internal error.
+ * True if an exception is an error that the core reports with a message for the user, rather than an internal error.
  * @param {unknown} error
  * @returns {error is CoreError}
  */
@@ -21,7 +21,7 @@ export function isCoreError(error) {
   );
 }
 
-/** The messages of browsers for a failed fetch, for which they have no code. */
+/** Matches the error messages that browsers give for a failed fetch. They provide no error code for it. */
 const LOST =
   /Failed to fetch|NetworkError|network error|Load failed|error loading dynamically imported|Importing a module script/i;
 
@@ -45,11 +45,14 @@ function messageOf(error) {
   return String(/** @type {{message?: unknown} | null} */ (error)?.message ?? error);
 }
 
-/** The message of an error, with its parts if it is the core's. @param {unknown} error @returns {Phrase} */
+/**
+ * The message of an error: a translatable phrase (template and values) if the error has one, otherwise a string.
+ * @param {unknown} error @returns {Phrase}
+ */
 export const phraseOf = (error) => Object(error).phrase ?? messageOf(error);
 
 /**
- * Why something failed, in the page's language where it has words for that.
+ * The reason for a failure as text for the user, in the page's language if there is a translation.
  * @param {Translating} page
  * @param {unknown} error
  */
@@ -58,8 +61,8 @@ export function whyOf(page, error) {
 }
 
 /**
- * A reason in the page's language where its code has words there; the core's own sentence, which
- * names things, otherwise, in that language where it is known there.
+ * The text that explains a refusal: the page's own message for the refusal's code if there is one, otherwise the core's
+ * more specific message, translated if possible.
  * @param {Translating} page
  * @param {{code: string, message: string}} reason
  */
@@ -71,7 +74,7 @@ export function reasonWords(page, reason) {
 const retries = new WeakMap();
 
 /**
- * Attaches to an error the way to try again. An outer caller's way replaces an inner one's.
+ * Attaches a retry function to an error. An outer caller's function replaces an inner caller's.
  * @param {unknown} error
  * @param {() => unknown} retry
  */
@@ -80,7 +83,10 @@ export function withRetry(error, retry) {
   return error;
 }
 
-/** Tries again what failed with this error; if nobody knows how, reloads the page. @param {unknown} error */
+/**
+ * Calls the retry function attached to this error, or reloads the page if there is none.
+ * @param {unknown} error
+ */
 export async function retry(error) {
   const known = retries.get(/** @type {object} */ (error));
   return (known ?? reload)();

@@ -1,4 +1,5 @@
-// A form as the core takes it (crates/web/src/fields.rs): functions in its lazily loaded parts take no objects.
+// Encodes a form's values for the core (crates/web/src/fields.rs), because functions in the core's lazily loaded
+// modules cannot take JavaScript objects.
 
 /** @param {object} form values, lists of values, or lists of pairs */
 export const fieldsOf = (form) =>

@@ -1,4 +1,4 @@
-// The present moment of a playground as plain data: everything that draws uses only this copy.
+// A frame: a plain-data copy of a run's state at the current step. All drawing code reads only this copy.
 
 import { setNodeNames, withNames } from "./node-names.js";
 

@@ -24,7 +24,7 @@ export function keptJson(path) {
 }
 
 /**
- * The built-in scenarios, in the order in which they are best met.
+ * Fetches the list of built-in scenarios, in the recommended order for a learner.
  * @type {() => Promise<import("./types.js").ScenarioEntry[]>}
  */
 export const scenarioList = keptJson("pkg/scenarios.json");

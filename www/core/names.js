@@ -1,8 +1,8 @@
 // The core's ids as people read them.
 
 /**
- * An id of the core, for people: what it is called in the page's language. In English ids are words with
- * hyphens; in another language one without a name stays as it is written.
+ * The display name of one of the core's ids, in the page's language. In English it is the id with spaces for hyphens;
+ * in another language, an id without a translation is returned unchanged.
  * @param {string} id
  * @param {Pick<import("./types.js").Descriptor, "names">} descriptor
  */

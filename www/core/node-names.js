@@ -5,7 +5,10 @@
 
 const HAN = /[\p{Script=Han}，。；：、（）“”]/u;
 
-/** The names in each run's latest picture. @type {WeakMap<Playground, string[]>} */
+/**
+ * The node names in each run's most recently read frame.
+ * @type {WeakMap<Playground, string[]>}
+ */
 const namesByRun = new WeakMap();
 
 /** “stock” becomes “Stock”, and “db” “DB”. A name with capitals of its own stays. @param {string} name */
@@ -16,7 +19,8 @@ const capitalised = (name) =>
 export const setNodeNames = (playground, names) => void namesByRun.set(playground, names.map(capitalised));
 
 /**
- * A text, or all texts of a view, with the nodes' names. Translate first: the tables have ids.
+ * Replaces node ids by node names in a text, or in all texts of a view. Translate before calling this, because the
+ * translation tables contain the ids.
  * @template T
  * @param {Playground} playground whose frame has been read
  * @param {T} view which is changed

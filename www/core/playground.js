@@ -44,7 +44,10 @@ const Methods =
   );
 
 export class Playground extends Methods {
-  /** Null on an English page. @type {import("../i18n/messages.js").Translator | null} */
+  /**
+   * Translates the core's answers into the page's language. Null on an English page.
+   * @type {import("../i18n/messages.js").Translator | null}
+   */
   translator = null;
   #core;
 
@@ -52,11 +55,11 @@ export class Playground extends Methods {
   constructor(core) {
     super();
     this.#core = core;
-    // A list of the methods would be part of the first load.
+    // The methods are found by reflection, because an explicit list would add to the initial download.
     for (const name of Object.getOwnPropertyNames(Core.prototype)) {
       Object(this)[name] ??= (/** @type {unknown[]} */ ...values) =>
         callCore(() => {
-          // Runs hand their translators on to each other.
+          // The translator may have been taken over from another run, so it is bound to this one first.
           this.translator &&= this.translator.forRun(Object(core));
           return this.translator ? this.translator.call(name, values) : Object(core)[name](...values);
         });
@@ -77,7 +80,10 @@ export class Playground extends Methods {
     return core && new Playground(core);
   }
 
-  /** This run with another source for its protocol. @param {string} source */
+  /**
+   * Begins a copy of this run that uses different source code for its protocol.
+   * @param {string} source
+   */
   beginRewriting(source) {
     return new Playground(callCore(() => this.#core.beginRewriting(source)));
   }
@@ -87,12 +93,15 @@ export class Playground extends Methods {
     return this.#core.rewrite(before.#core);
   }
 
-  /** Throws after a panic: the run's memory then belongs to another instance, which only the other methods check. */
+  /**
+   * Frees the run's memory. Throws after a panic, when that memory belongs to a discarded core instance. The generated
+   * `free` does not check for this, so another method is called first.
+   */
   free() {
     this.#core.nextMs();
     this.#core.free();
   }
 }
 
-/** What a page needs of the core. Tests of the page panic on purpose. */
+/** The entry points of the core that a page uses. `panicOnPurpose` is for the page's tests. */
 export const engine = { Playground, fetchMore, fetchPart, lastPanic, panicOnPurpose };

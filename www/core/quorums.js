@@ -1,5 +1,5 @@
-// The nodes of a formula's quorums, placed as far apart as they can be. Pure: sizes and a
-// number of nodes in, sets of nodes out.
+// Chooses example quorums of given sizes that overlap as little as possible. The functions are pure: they take quorum
+// sizes and a node count, and return sets of nodes.
 
 /** @typedef {import("./types.js").Quorum} Quorum */
 
@@ -9,8 +9,8 @@
  */
 
 /**
- * The first quorum from the left, the second from the right. Of more than two, the nodes that each
- * leaves out stand side by side, so that as few as possible are in all.
+ * Chooses the members of each quorum so that as few nodes as possible are in all of them. The first quorum takes the
+ * lowest nodes and the second the highest; with more than two, the ranges that they leave out are adjacent.
  * @param {Quorum[]} quorums
  * @param {number} count
  * @returns {QuorumSets}
@@ -34,7 +34,7 @@ export function quorumSets(quorums, count) {
 }
 
 /**
- * Neighbours put together: 0, 1, 2, 5 as [0, 2] and [5, 5].
+ * Groups consecutive node numbers into ranges: 0, 1, 2, 5 becomes `[0, 2]` and `[5, 5]`.
  * @param {Iterable<number>} nodes in order
  * @returns {[number, number][]}
  */

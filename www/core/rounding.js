@@ -1,9 +1,13 @@
-// The round trips of a scenario's text that the core rounds.
+// Tells the user when the core rounds a fractional round-trip time in a scenario's text.
 
 import { roundingNotes as notesOf } from "../../pkg/consensus_playground.js";
 import { phrased } from "./phrased.js";
 
-/** The core's notes. A text without a fraction fetches no module for them. @param {string} text */
+/**
+ * The core's notes on the round-trip times that it rounds. If the text has no fractional one, the core is not called,
+ * so no module is fetched.
+ * @param {string} text
+ */
 export async function roundingNotes(text) {
   return /\brtt\s.*\.\d/.test(text) ? phrased(() => notesOf(text)) : [];
 }

@@ -1,5 +1,5 @@
-// The table of subjects and of what people say: the subjects by family in the order in which they are best met, and
-// which words find which runs.
+// The site's search table: the subjects (protocols and built-in sources), grouped by family in the recommended order
+// for a learner, and the search terms with the runs that each one finds.
 
 import { keptJson } from "./json-files.js";
 

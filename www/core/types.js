@@ -1,7 +1,10 @@
-// The page's names for what the core hands over. The types are written from the Rust ones (crates/web/src/types.rs);
-// here is only what the page adds to them, and the numbers of messages.
+// The page's names for the types of the core's answers. The types are generated from the Rust ones
+// (crates/web/src/types.rs); this file has only the page's additions, and the numeric encoding of messages.
 
-/** Titles that nobody wrote in a language may be missing. @typedef {Partial<import("../../crates/web/types/types.js").LanguageWords>} Words */
+/**
+ * A text by language. A title may be missing in a language for which nobody wrote one.
+ * @typedef {Partial<import("../../crates/web/types/types.js").LanguageWords>} Words
+ */
 /** @typedef {import("../../crates/web/types/types.js").Field} Field */
 /** @typedef {import("../../crates/web/types/types.js").LogCell} LogCell */
 /** @typedef {import("../../crates/web/types/types.js").LogView} LogView */
@@ -25,13 +28,14 @@
 /** @typedef {import("../../crates/web/types/types.js").MetricsView} Metrics */
 
 /**
- * An enum whose variants carry values: an object that has one of their names.
+ * A Rust enum whose variants carry values, represented as an object with one key: the variant's name.
  * @template T
  * @typedef {{[Name in T extends unknown ? keyof T : never]?: Extract<T, Record<Name, unknown>>[Name]}} OneOf
  */
 
 /**
- * An error, of the core or of the page itself, which knows no line. `phrase` is the message with its parts.
+ * An error from the core, or from the page itself, in which case it has no line number. `phrase` is the message as a
+ * translatable template with its values.
  * @typedef {import("../i18n/phrase.js").Phrase} Phrase
  * @typedef {import("../../crates/web/types/types.js").SessionError} SessionError
  * @typedef {Omit<SessionError, "line" | "column"> & Partial<SessionError> & {phrase?: Phrase}} CoreError
@@ -44,7 +48,8 @@
  */
 
 /**
- * In another language than English with the letter of its periods, and with what ids are called.
+ * A protocol's descriptor. In a language other than English it also has `letter`, the prefix of epoch numbers (the “T”
+ * of “T2”), and `names`, the translated names of its ids.
  * @typedef {Omit<DescriptorOfRust, "settings"> & {settings: Setting[], letter?: string, names?: Record<string, string>}} Descriptor
  * @typedef {{id: string, protocol: string, protocolTitle: string, subject: string, part?: string, title: Words,
  *   about: Words, unlisted?: true}} ScenarioEntry
@@ -56,7 +61,7 @@
 /** @typedef {{playground: Playground, descriptor: Descriptor, about: About, frame: Frame}} Run */
 
 /**
- * The page's cache of one moment; `app.run.frame`.
+ * The page's copy of a run's state at one step, as held in `app.run.frame`.
  * @typedef {{cursor: Cursor, nodes: NodeState[], figure: import("../../crates/web/types/picture.js").Picture, clients: ClientState[], messages: Int32Array,
  *   cuts: number[][], last: LastAction, note: Note|null, checks: Check[], rules: RuleState[],
  *   notableRulesOff?: number, next: NextAction|null, remark?: string}} Frame
@@ -67,7 +72,7 @@
  *   | {type: "client", client: number}} Selection
  */
 
-/** Numbers per message in `frame.messages`, and what stands where. */
+/** The count of numbers per message in `frame.messages`. The offsets of a message's fields follow. */
 export const MESSAGE_STRIDE = 9;
 export const MESSAGE = Object.freeze({
   id: 0,
@@ -84,6 +89,6 @@ export const MESSAGE = Object.freeze({
 /** Endpoints from this number on are clients. */
 export const CLIENT_BASE = 1000;
 
-/** Message kinds that every protocol shares: what clients ask and what they are told. */
+/** The message kinds that every protocol shares: client requests and the replies to them. */
 export const KIND_REQUEST = 200;
 export const KIND_REPLY = 201;

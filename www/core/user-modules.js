@@ -8,7 +8,8 @@ import { callCoreAsync, userModules } from "./engine.js";
 const BYTES_MAX = 16 << 20;
 
 /**
- * Lets scenarios and links name the module in a file; throws the core's error if it is none.
+ * Registers the node module in a file, so that scenarios and links can name it. Throws the core's error if the file is
+ * not a valid module.
  * @param {Blob} file
  * @returns {Promise<{text: string, reference: string, file: Blob}>} an empty scenario of it, its `NAME@SHA256`, and a
  *   copy of the file, which a rebuild on the disk does not change

@@ -39,7 +39,7 @@ const ICONS = {
   [Code.SET_RULE_AT]: ["rule"],
 };
 const STATUS_CRASHED = 2;
-/** While a run grows, a query about the whole run is repeated only after this multiple of its duration. */
+/** While a run grows, a query about the whole run is repeated only after this many times the last query's duration. */
 const COST_FACTOR = 20;
 
 export class ContentReader {
@@ -66,7 +66,11 @@ export class ContentReader {
     return { length, isManual: this.source.run.byHand, msOf: (step) => this.rows.atMs(branch, step - 1, length) };
   }
 
-  /** `marks` are steps of the whole branch. An incomplete result should be read again. @param {Steps} steps */
+  /**
+   * Reads what the diagram shows for a range of steps. The result's `marks` cover the whole branch. If the result is
+   * incomplete, the caller should read again.
+   * @param {Steps} steps
+   */
   read(steps) {
     const { page, source, cursor } = this;
     const isFresh = this.#refreshWhole();

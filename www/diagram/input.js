@@ -28,7 +28,10 @@ export function listen(diagram) {
 class Gestures {
   /** The x of each pressed pointer, by id. @type {Map<number, number>} */
   #pressed = new Map();
-  /** The start of a touch that may still be a tap. @type {Diagram["pointer"]} */
+  /**
+   * Where a touch began, kept as long as the touch may still turn out to be a tap.
+   * @type {Diagram["pointer"]}
+   */
   #tap = null;
   #frame = 0;
 
@@ -79,7 +82,10 @@ class Gestures {
     this.diagram.update();
   }
 
-  /** Near an edge, scrolls on while the pointer rests. @param {number} x */
+  /**
+   * Moves the playhead to the pointer. Near an edge, the diagram keeps scrolling even while the pointer rests.
+   * @param {number} x
+   */
   #scrub(x) {
     const { diagram } = this;
     const excess = x - clamp(x, VIEWPORT.edge, diagram.viewport.width - VIEWPORT.edge);

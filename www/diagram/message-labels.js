@@ -34,7 +34,7 @@ export class MessageLabels {
   }
 
   /**
-   * Undefined while the label is being read.
+   * The label of a message; undefined while it has not been read yet.
    * @param {import("../drawing/layouts/diagram/types.js").Message} message
    * @returns {Label | null | undefined}
    */

@@ -23,7 +23,10 @@ export class Overview {
     const canvas = h("canvas", { "aria-hidden": "true" });
     this.surface = new Surface(canvas, () => diagram.update());
     this.root = h("div", { class: "timeline-whole" }, h("div", { class: "timeline-tree" }, canvas), this.#names);
-    /** A drag stays on the branch where it began. @type {Branch | undefined} */
+    /**
+     * The branch on which the current drag began. The drag stays on that branch.
+     * @type {Branch | undefined}
+     */
     let dragged;
     const drag = (/** @type {PointerEvent} */ event) =>
       dragged && this.#seek(dragged, this.#stepAt(this.surface.pointOf(event).x));

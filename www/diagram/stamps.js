@@ -1,10 +1,10 @@
-// Reads the stamps, such as vector clocks, that a figure in lanes puts at its events.
+// Reads the timestamps, such as vector clocks, that a space-time figure shows at its events.
 
 import { callCoreAsync } from "../core/engine.js";
 
 /** @import { Stamp } from "../drawing/layouts/diagram/types.js" */
 
-/** The steps around the present one whose stamps are shown. */
+/** The number of steps around the current one whose timestamps are shown. */
 const STEPS = 512;
 
 /** @param {import("../../crates/web/types/types.js").LaneEvent[]} events @param {number} first the step of the first event @returns {Stamp[]} */

@@ -1,6 +1,5 @@
-// An embed's options, by the same names as attributes of the element and as parameters of the
-// page's address. Whatever is written there is data from somebody else: it is checked, and what is wrong is
-// said in words and otherwise left out.
+// Parses an embed's options, which have the same names as element attributes and as URL parameters. The values are
+// untrusted input: each is validated, and an invalid one is reported in a diagnostic and ignored.
 
 /**
  * @typedef {{kind: "built-in", id: string} | {kind: "link", link: string} | {kind: "text", text: string}} Source
@@ -42,7 +41,7 @@ export const HEIGHT = Object.freeze({ usual: 440, code: 700, consistency: 740, l
 const SPEED = Object.freeze({ least: 0.25, most: 8 });
 const INDEX_MAX = 100_000;
 const MS_MAX = 10_000_000;
-/** The longest link or text that the core looks at. */
+/** The maximum length, in characters, of a link or scenario text that is passed to the core. */
 const SOURCE_CHARS_MAX = 262_144;
 const SHOWN_CHARS_MAX = 60;
 
@@ -78,7 +77,7 @@ export function readAttributes(get, around) {
   const flag = (/** @type {string} */ name) => {
     const found = get(name);
     if (found === null || ["false", "0", "no"].includes(found)) return false;
-    // As HTML has it, an attribute of this kind is set by being there.
+    // As in HTML, a boolean attribute is true if it is present, even without a value.
     return ["", "true", "1", "yes", name].includes(found) ? true : (complain(name, found, "flag") ?? false);
   };
   const whole = (/** @type {string} */ found, least = 0, most = INDEX_MAX) =>
@@ -131,7 +130,7 @@ export function readAttributes(get, around) {
 }
 
 /**
- * The language of a tag such as `zh-Hans`; null where it is neither of the two.
+ * The language of a tag such as `zh-Hans`; null if it is neither English nor Chinese.
  * @param {string} tag
  * @returns {"en"|"zh"|null}
  */
@@ -150,7 +149,7 @@ function readSource(get, complain) {
   const protocol = get("protocol")?.trim() ?? "";
   if (scenario.length > SOURCE_CHARS_MAX) return complain("scenario", scenario, "scenario-short");
   if (scenario !== "") {
-    // These belong to the scenario's own text, which says more than an attribute can.
+    // A scenario sets its own node count and seed, so these attributes are valid only with `protocol`.
     for (const name of ["nodes", "seed"]) {
       const found = get(name);
       if (found !== null) complain(name, found, "with-protocol");

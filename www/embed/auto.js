@@ -1,10 +1,13 @@
-// For pages of documentation: makes the element known, turns code blocks that are called `consensus` into
-// it where they stand, and gives framed runs the height they ask for.
+// The script for documentation pages. It registers the custom element, replaces code blocks in the language `consensus`
+// by that element, and resizes embedded iframes to the height that they request.
 
 import { blockAttributes } from "./block.js";
 import { define, NAME } from "./element.js";
 
-/** A block in MkDocs, mdBook and markdown-it; reveal.js; superfences; Sphinx; VitePress and Docusaurus. */
+/**
+ * The selectors of a `consensus` code block, as written by MkDocs, mdBook and markdown-it; reveal.js; superfences;
+ * Sphinx; VitePress and Docusaurus.
+ */
 const BLOCKS = [
   "pre > code.language-consensus",
   "pre > code.consensus",
@@ -13,18 +16,21 @@ const BLOCKS = [
   "div.highlight-consensus",
   "div.language-consensus",
 ].join(", ");
-/** The longest wait for a page's framework, and the interval between looks. */
+/** The longest wait for the host page's framework to hydrate the page, and the polling interval. */
 const FRAMEWORK_MS = 10_000;
 const LOOK_EVERY_MS = 50;
 const HEIGHT = { least: 120, most: 2000, withProgram: 620 };
 
-/** The block that each run stands for. @type {WeakMap<Element, HTMLElement>} */
+/**
+ * For each embed element, the code block that it replaces.
+ * @type {WeakMap<Element, HTMLElement>}
+ */
 const blocks = new WeakMap();
 let timer = 0;
 
 if (typeof document !== "undefined") {
   define();
-  // Some pages change without being loaded anew.
+  // Some sites change their content without a page load.
   new MutationObserver(upgrade).observe(document.documentElement, { childList: true, subtree: true });
   upgrade();
   addEventListener("message", resize);
@@ -72,8 +78,8 @@ function lookAgain() {
 }
 
 /**
- * True if VitePress or Docusaurus has still to take over what its server wrote: it must find that as it was. When it
- * has, it leaves a mark.
+ * True if VitePress or Docusaurus has yet to hydrate the server-rendered HTML, which must stay unchanged until then.
+ * Both leave a marker in the document when they are done.
  * @param {HTMLElement} block
  */
 function isAwaited(block) {
@@ -86,7 +92,7 @@ function isAwaited(block) {
 function resize({ data, source }) {
   if (data?.type !== NAME || data.version !== 1 || data.event !== "resize" || !Number.isFinite(data.height)) return;
   for (const frame of document.querySelectorAll("iframe")) {
-    // A height of their own is somebody's wish.
+    // An iframe with a `height` attribute keeps the height that the page's author chose.
     if (frame.contentWindow !== source || frame.hasAttribute("height")) continue;
     frame.style.height = `${Math.min(HEIGHT.most, Math.max(HEIGHT.least, data.height))}px`;
   }

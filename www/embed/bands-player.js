@@ -1,4 +1,5 @@
-// The bands figure in an element, which drives it like a run whose actions are milliseconds.
+// The player for the bands figure (such as “Strong, weak, eventual”) in an embed element. The element controls it like
+// a run, with milliseconds in place of steps.
 
 import { fetchPart } from "../core/engine.js";
 import { isCoreError, reasonWords, whyOf } from "../core/errors.js";
@@ -26,7 +27,10 @@ import { NOTIFY_EVERY_MS, complaintsOf } from "./run.js";
 const refuseModule = (page, { kind, code }) =>
   Promise.reject({ kind, code, message: page.t("embed.moduleMissing", { reference: code }) });
 
-/** Takes what player.js takes. @type {(...given: [HTMLElement, HTMLElement, EmbedOptions, () => boolean, (player: BandsPlayer) => void]) => Promise<BandsPlayer | null>} */
+/**
+ * Creates the player of a bands figure. The arguments are those of `createPlayer` in player.js.
+ * @type {(...given: [HTMLElement, HTMLElement, EmbedOptions, () => boolean, (player: BandsPlayer) => void]) => Promise<BandsPlayer | null>}
+ */
 export const createPlayer = async (element, frame, options, isOver, take) => {
   const page = options.compare === null ? new GuaranteesPage() : new ComparisonPage(refuseModule);
   const [sheet] = await Promise.all([
@@ -52,7 +56,7 @@ export class BandsPlayer {
   /** The script that was asked for, as the core writes it. */
   #shown = "";
   #isVisible = true;
-  /** True if it plays again when it is seen again. */
+  /** True if playback resumes when the element becomes visible again. */
   #waits = false;
   #closing = new AbortController();
 
@@ -79,7 +83,10 @@ export class BandsPlayer {
     );
   }
 
-  /** Follows the attributes; only another script or moment begins anew. @param {EmbedOptions} options */
+  /**
+   * Applies changed attributes. The figure is reopened only if the script, the module or the start position changed.
+   * @param {EmbedOptions} options
+   */
   async apply(options) {
     const [page, former] = [this.#page, this.#options];
     const { [page.kind]: script, module, at, language, controls } = (this.#options = options);
@@ -135,7 +142,7 @@ export class BandsPlayer {
     if (!isEmpty && Number.isSafeInteger(ms) && ms >= 0) playback.seek(Math.min(ms, figure.endMs));
   }
 
-  /** Back to the script that is shown, from the reader's own. */
+  /** Discards the reader's changes and reopens the script that the element's attributes specify. */
   async goBack() {
     if (!this.#page.isEmpty) await this.#page.open(this.#shown);
   }
@@ -162,7 +169,10 @@ export class BandsPlayer {
     };
   }
 
-  /** While it is out of sight it stands still. @param {boolean} isVisible */
+  /**
+   * Pauses playback while the element is out of view, and resumes it afterwards.
+   * @param {boolean} isVisible
+   */
   seen(isVisible) {
     const plays = this.#waits || this.#page.playback.playing;
     this.#isVisible = isVisible;

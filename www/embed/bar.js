@@ -1,4 +1,4 @@
-// The bar of an embedded run: to the start, step, play, a slider over what has happened, and the speed.
+// The control bar of an embedded run: rewind, step and play buttons, a slider over the recorded steps, and the speed.
 
 import { fill, h, icon } from "../lib/dom.js";
 import { SPEEDS } from "../run/run-playback.js";
@@ -40,7 +40,7 @@ export function createBar(host, app, playWhenOpen) {
   fill(host, start, back, play, forward, scrub, position, speed);
 
   const showSpeed = () => {
-    // An attribute may ask for one between the usual ones.
+    // An attribute may set a speed that is not among the standard ones.
     const speeds = [...new Set([...SPEEDS, app.playback.speed])].sort((a, b) => a - b);
     if (speed.options.length !== speeds.length)
       fill(

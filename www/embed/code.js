@@ -1,4 +1,4 @@
-// The code of an embedded run, which only the attribute `code` fetches.
+// The source code panel of an embedded run. This file is fetched only if the element has the attribute `code`.
 
 import { fetchPart } from "../core/engine.js";
 import { CodeViewer } from "../features/code/viewer.js";
@@ -7,7 +7,7 @@ import { PLAYING_INTERVAL_MS, throttle } from "../lib/throttle.js";
 import { codeStyles } from "./code-styles.js";
 
 /**
- * Fills an element, which follows the run while it is not hidden.
+ * Puts the source code panel into `host`. The panel follows the run while it is not hidden.
  * @param {HTMLElement} host
  * @param {import("./embedded.js").Embedded} app
  * @param {() => boolean} mayAct whether the reader may take the run over

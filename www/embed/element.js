@@ -25,7 +25,10 @@ const WORDS = {
   zh: { play: "播放", loading: "正在加载…", plays: "正在加载…完成后立即播放。" },
 };
 
-/** The styles needed before the player's own sheet has come: its room is kept, so that nothing jumps. */
+/**
+ * The styles needed before the player's style sheet has loaded. They reserve its space, so that the layout does not
+ * shift.
+ */
 const FIRST = `:host { display: block; } :host([hidden]) { display: none; }
 .frame { position: relative; display: flex; box-sizing: border-box; min-width: 0;
   height: max(var(--grown-height, 0px), var(--least-height, ${HEIGHT.usual}px));
@@ -67,18 +70,18 @@ export class ConsensusPlayground extends HTMLElementOrNone {
   #sight = null;
   #connection = new AbortController();
   #started = false;
-  /** The bands figure that was started; empty for a run. */
+  /** The kind of bands figure that the element was started with; empty if it was started with a run. */
   #bands = "";
   #visible = false;
   #changing = false;
-  /** True if it plays as soon as there is something to play. */
+  /** True if `play` was called before the player had loaded, so playback starts as soon as it has. */
   #plays = false;
   #hasAskedForPoster = false;
-  /** Counts the starts: what comes of an earlier one is dropped. */
+  /** The number of the latest start. The results of an earlier start that arrive late are discarded. */
   #ticket = 0;
 
   connectedCallback() {
-    // Moved within the page: all goes on.
+    // An element that was only moved within the page keeps its state.
     if (this.#started || this.#sight) return;
     const options = this.#options();
     this.#makeFrame(options);
@@ -105,7 +108,7 @@ export class ConsensusPlayground extends HTMLElementOrNone {
   }
 
   disconnectedCallback() {
-    // Taken out to be put in elsewhere, it is connected again before this runs.
+    // An element that is only being moved is connected again before this microtask runs.
     queueMicrotask(() => {
       if (!this.isConnected) this.#stop();
     });
@@ -126,17 +129,17 @@ export class ConsensusPlayground extends HTMLElementOrNone {
     });
   }
 
-  /** Starts it without waiting to be seen or clicked. */
+  /** Starts loading the element without waiting until it is visible or clicked. */
   start() {
     if (this.isConnected) this.#start();
   }
 
-  /** Plays, or will as soon as there is something to play. */
+  /** Starts playback, now or as soon as the player has loaded. */
   play() {
     if (this.#player) return this.#player.play();
     this.#plays = true;
     this.#showWaiting();
-    // To be asked is what it waits for.
+    // With `loading="click"`, a call of `play` counts as the click.
     if (this.#frame && this.#options().loading === "click") this.#start();
   }
 
@@ -156,7 +159,7 @@ export class ConsensusPlayground extends HTMLElementOrNone {
     this.#player?.seek(index);
   }
 
-  /** Back to the run that is shown, from one that the reader has made their own. */
+  /** Discards the reader's own actions and returns to the run that the element's attributes specify. */
   back() {
     void this.#player?.goBack();
   }
@@ -217,7 +220,7 @@ export class ConsensusPlayground extends HTMLElementOrNone {
       this.#start();
     });
     this.#frame?.querySelector(".offer")?.remove();
-    // The player's parts may have come first.
+    // If the player has already filled the frame, the poster is too late to be shown.
     button.classList.toggle("gone", Boolean(this.#frame?.firstChild));
     this.#frame?.prepend(button);
     this.#showWaiting();
@@ -232,7 +235,7 @@ export class ConsensusPlayground extends HTMLElementOrNone {
     if (poster && frame === this.#frame && isAwaited && !frame.querySelector("img")) this.#offer(poster);
   }
 
-  /** Says on a poster that the run is on its way. */
+  /** Indicates on the poster that the run is loading. */
   #showWaiting() {
     const offer = this.#frame?.querySelector(".offer:has(.poster)");
     const { language, loading, controls } = this.#options();
@@ -287,7 +290,7 @@ export class ConsensusPlayground extends HTMLElementOrNone {
   }
 
   /**
-   * Has the player from when it can be asked for something: listeners of `consensus-ready` do.
+   * Stores the player as soon as it can take calls, because listeners of `consensus-ready` may make some.
    * @param {Player} player
    */
   #take(player) {
@@ -323,9 +326,7 @@ function firstSheet() {
   return sheet;
 }
 
-/**
- * Makes the element known under its name. Where another version of it came first, that one stays.
- */
+/** Registers the custom element. If another version of it is already registered, that one stays. */
 export function define() {
   const registry = globalThis.customElements;
   if (registry && !registry.get(NAME)) registry.define(NAME, ConsensusPlayground);

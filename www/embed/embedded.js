@@ -1,6 +1,6 @@
-// The state of one embedded run: the page's own, without what belongs to a whole page (its address, its
-// memory, its beginning to play by itself), and with what an embed is asked for beside. A reader who does
-// something in it goes on in a run of their own; the one that is shown can be had again.
+// The state of one embedded run. It is the main page's run state without the parts that belong to a whole page (the
+// URL, saved runs, autoplay), plus the embed's options. A reader who acts in the run continues in a modified run of
+// their own, and can return to the original.
 
 import { prefersReducedMotion } from "../lib/theme.js";
 import { callCoreAsync, fetchMore } from "../core/engine.js";
@@ -10,11 +10,11 @@ import { RunPage } from "../run/run-page.js";
 
 /** @typedef {import("./attributes.js").EmbedOptions} EmbedOptions */
 
-/** The pause at the end before it begins again, in wall milliseconds. */
+/** The pause at the end of a looping run before it restarts, in wall-clock milliseconds. */
 const END_MS = 2500;
-/** A run that nobody recorded ends for a loop after so much simulated time. */
+/** The simulated time after which a looping run restarts if it has no recorded actions. */
 const UNRECORDED_MS = 4000;
-/** More failures than this within a while are one that comes again and again. */
+/** More failures than this within `FAILURES_WITHIN_MS` are treated as one failure that keeps recurring. */
 const FAILURES_MAX = 3;
 const FAILURES_WITHIN_MS = 10_000;
 
@@ -23,12 +23,15 @@ export class Embedded extends RunPage {
   closed = false;
   /** The number of recorded actions when it was opened. */
   recorded = 0;
-  /** True if the reader goes on in a run of their own. */
+  /** True once the reader has acted in the run, so that it differs from the recorded one. */
   taken = false;
   /** The last toast. @type {{text: string, bad: boolean} | null} */
   said = null;
 
-  /** The shown run, and where the reader left it. @type {Pick<EmbedOptions, "source"|"at">} */
+  /**
+   * The source of the original run, and the position at which the reader diverged from it.
+   * @type {Pick<EmbedOptions, "source"|"at">}
+   */
   #shown = { source: null, at: null };
   #endTimer = 0;
   #isPlayOnly = false;
@@ -41,7 +44,7 @@ export class Embedded extends RunPage {
   constructor(onError) {
     super(engine);
     this.onError = onError;
-    // The file is for the page's author to give, not for its reader.
+    // The host page's author must supply a missing node module, so the reader is not asked for the file.
     this.requestModule = (/** @type {import("../core/types.js").CoreError} */ { kind, code }) =>
       Promise.reject({ kind, code, message: this.t("embed.moduleMissing", { reference: code }) });
     this.on("toast", ({ text, kind }) => {
@@ -67,7 +70,7 @@ export class Embedded extends RunPage {
   }
 
   /**
-   * Opens what an embed was asked for, at its moment, standing still.
+   * Opens the run that an embed's options specify, paused at the requested position.
    * @param {Pick<EmbedOptions, "source"|"at">} options with a source
    */
   async openSource({ source, at }) {
@@ -90,7 +93,7 @@ export class Embedded extends RunPage {
   /** @param {import("../core/types.js").Cursor} before */
   #noticeAct({ branch, index, length }) {
     const { cursor } = this.run.frame;
-    // A recorded action may be done by hand, too.
+    // A reader who performs the next recorded action manually has not left the recorded run.
     if (!this.taken && (cursor.branch !== branch || cursor.length > length)) {
       this.taken = true;
       this.#shown.at = { index };
@@ -101,7 +104,10 @@ export class Embedded extends RunPage {
     );
   }
 
-  /** True if this moment is one of the reader's own run, which nobody tells. */
+  /**
+   * True if the current step is past the point where the reader diverged from the recorded run, so no note describes
+   * it.
+   */
   get isOwn() {
     const { at } = this.#shown;
     return this.taken && at !== null && "index" in at && this.run.frame.cursor.index > at.index;
@@ -150,7 +156,7 @@ export class Embedded extends RunPage {
     this.playback.seek(frame.cursor.branch, skipsOpening ? about.openAt : 0);
   }
 
-  /** Goes back to the run that is shown, to where the reader left it. */
+  /** Reopens the original run at the step where the reader diverged from it. */
   async goBack() {
     if (this.taken) await this.openSource(this.#shown);
   }
@@ -177,7 +183,7 @@ export class Embedded extends RunPage {
     else this.language = language;
   }
 
-  /** Gives everything back. */
+  /** Closes the run and releases its resources. */
   close() {
     this.closed = true;
     this.run.cancelOpening();
@@ -213,8 +219,8 @@ export class Embedded extends RunPage {
   }
 
   /**
-   * A failure, of this run or of another one on the page that had the same core: the run is built anew, up to
-   * the moment that is shown.
+   * Handles a panic of the core, caused by this run or by another on the page that shares the core, by rebuilding the
+   * run up to the current step.
    * @param {unknown} error
    */
   async #panicked(error) {

@@ -1,4 +1,5 @@
-// What an element shows when its player or the core cannot be loaded. The catalogues have not come either.
+// The notice that an element shows when its player or the core cannot be loaded. It cannot use the message catalogues,
+// which have not loaded either.
 
 import { BuildChangedError, DownloadError, reload } from "../lib/build.js";
 

@@ -1,7 +1,7 @@
-// The first thing that a frame does, before anything is painted: its language and colours are as they will
-// be, and everything that it will need is on its way at once, where one thing would else ask for the next.
+// The first script of the iframe page, run before the first paint. It sets the language and colour scheme, and preloads
+// the files that the page will need, which would otherwise be requested one after another.
 
-/** A bundle names beside these what they are made of (xtask/bundle.mjs). */
+/** The scripts to preload. The bundler adds the chunks that they import to these lists (xtask/bundle.mjs). */
 const FRAME = ["frame.js"];
 const PLAYER = ["player.js"];
 
@@ -14,7 +14,7 @@ const language = [query.get("lang") ?? "", ...navigator.languages]
   .map((tag) => tag.slice(0, 2).toLowerCase())
   .find((short) => short === "en" || short === "zh");
 html.lang = language === "zh" ? "zh-Hans" : "en";
-// Something else is offered there first.
+// These options show a poster or a button first, so nothing is preloaded.
 if (query.has("poster") || query.get("loading") === "click") html.dataset.offers = "";
 else {
   // The root is above this file's folder; a bundle has it one higher.
@@ -26,12 +26,12 @@ else {
   const poster = `${posters}${scenario}.${language ?? "en"}.embed-${innerWidth < 640 ? "narrow" : "wide"}.svg${version}`;
   const hasPoster = posters && folder && !query.has("view");
   if (hasPoster) ahead("preload", new URL(poster, beside));
-  // The player would delay the poster, and still comes before the core if the element asks for it.
+  // Preloading the player would delay the poster. It still arrives before the core when the element requests it.
   for (const name of new Set(hasPoster ? FRAME : [...FRAME, ...PLAYER])) ahead("modulepreload", new URL(name, beside));
   ahead("preload", new URL("pkg/consensus_playground_bg.wasm", root));
   if (/^#?v\d+\./.test(location.hash || scenario)) ahead("preload", new URL("pkg/part_link.wasm", root));
   else if (folder) {
-    // With a hyphen it is named after a node module, not after a protocol.
+    // A folder with a hyphen is named after a node module, not a protocol, so it has no protocol file to preload.
     if (!folder.includes("-")) ahead("preload", new URL(`pkg/protocol_${folder}.wasm`, root));
     ahead("preload", new URL(`scenarios/${scenario}.txt${version}`, root));
   }

@@ -1,5 +1,5 @@
-// The page for a frame: one run that fills it, asked for by the query (or a link in the fragment), and an
-// interface of messages. docs/embedding.md describes both; messages are data, and all are checked.
+// The page for embedding by iframe. It shows one run, specified by the URL's query (or a link in the fragment), and has
+// a `postMessage` interface. docs/embedding.md describes both. Every incoming message is validated as untrusted data.
 
 import { isPlainAddress } from "../lib/query.js";
 import { ATTRIBUTES, readAttributes } from "./attributes.js";
@@ -22,7 +22,7 @@ for (const name of ATTRIBUTES) {
 if (/^#v\d+\./.test(location.hash)) run.setAttribute("scenario", location.hash);
 if (/^#c\d+\./.test(location.hash)) run.setAttribute("compare", location.hash);
 if (!run.hasAttribute("loading")) run.setAttribute("loading", "eager");
-// The frame's own height is its parent's; this one is what it asks for.
+// The parent page sets the iframe's height, so the `height` parameter is only the height to request from it.
 const { height: wished } = readAttributes((name) => query.get(name));
 const heading = document.createElement("h1");
 heading.className = "unseen";
@@ -30,7 +30,8 @@ heading.textContent = document.title;
 /** @type {HTMLElement} */ (document.querySelector("main")).append(heading, run);
 
 /**
- * The parent's origin is unknown until its first message: what goes to everybody is no secret of theirs.
+ * Posts an event to the parent window. The target origin is `*`, because the parent's origin is unknown until its first
+ * message, and these events contain none of the parent's secrets.
  * @param {string} event
  * @param {Record<string, unknown>} [content]
  */
@@ -38,7 +39,7 @@ function tell(event, content = {}) {
   if (parent !== window) parent.postMessage({ type: NAME, version: VERSION, event, ...content }, "*");
 }
 
-/** Takes away the first words, when the picture is there that takes their place. */
+/** Removes the placeholder text once the figure that replaces it has been painted. */
 const greet = () =>
   requestAnimationFrame(() => requestAnimationFrame(() => document.querySelector("#first")?.remove()));
 
@@ -63,7 +64,7 @@ let toldHeight = 0;
 function tellHeight() {
   requestAnimationFrame(() => {
     const height = wished ?? run.wantedHeight;
-    // It only grows with what a run says, so that nothing trembles while it is read.
+    // The requested height only grows, so that the host page does not shift while the captions are being read.
     if (height <= toldHeight) return;
     toldHeight = height;
     tell("resize", { height });

@@ -10,7 +10,7 @@ export class Growth {
   stageHeight = 0;
   /** Growing out of sight would move the text that is being read, in browsers without scroll anchoring. */
   isVisible = false;
-  /** 0 until the frame outgrows its least height. */
+  /** The height to which the frame has grown; 0 while its minimum height is enough. */
   #frameHeight = 0;
   #extraCaption = 0;
   /** The step and height of the last search. */

@@ -43,8 +43,8 @@ function tell() {
 }
 
 /**
- * The scheme that the page around does not declare but shows: dark where an element lies on a dark
- * background and nothing says so; empty otherwise.
+ * Returns `dark` if an element lies on a dark background although the host page declares no dark colour scheme, and
+ * otherwise an empty string.
  * @param {HTMLElement} element
  * @returns {"dark"|""}
  */

@@ -1,7 +1,6 @@
-// Lets readers act in an embedded run's picture: nodes and clients are buttons over it from the
-// start; the menus that these and the messages open are fetched with the first touch, or when a keyboard
-// comes there, so that watching costs nothing more. From then on those who stand still are shown what waits
-// at each node.
+// Lets readers act in an embedded run's figure. Nodes and clients are overlaid with buttons from the start. The menus
+// of nodes, clients and messages are fetched at the first touch or keyboard focus, so that a reader who only watches
+// downloads nothing more. From then on, a paused run also shows what is waiting at each node.
 
 import { goToSlide } from "../run/slide-keys.js";
 import { StageControls } from "../stage/input/controls.js";
@@ -9,7 +8,10 @@ import { OverlayLoader } from "../ui/overlay-loader.js";
 import { toggleOnSpaceAfterClick } from "../ui/space-key.js";
 import { activeBeside } from "../lib/dom.js";
 
-/** The styles of what opens, for all runs of the page. @type {Promise<CSSStyleSheet> | null} */
+/**
+ * The style sheet of the menus and forms, shared by all embedded runs of the page. Null until it is requested.
+ * @type {Promise<CSSStyleSheet> | null}
+ */
 let coming = null;
 
 function fetchSheet() {
@@ -53,7 +55,7 @@ export function addInteraction(stage, app, root, signal) {
     return true;
   };
   toggleOnSpaceAfterClick(root, toggle, signal);
-  // An open menu belongs to the run that goes.
+  // An open menu belongs to the run that is being closed.
   app.on("closing", () => {
     if (root.querySelector(".pop")) overlays.close();
   });
@@ -75,7 +77,10 @@ export function onPageKey(app, event) {
   goToSlide(app, direction).catch((error) => app.reportNotFetched(error));
 }
 
-/** To which other node the arrow keys lead. @type {Record<string, (node: number, count: number) => number>} */
+/**
+ * For each navigation key, a function from the focused node to the node that gets the focus next.
+ * @type {Record<string, (node: number, count: number) => number>}
+ */
 const NEXT_NODE = {
   ArrowRight: (node, count) => (node + 1) % count,
   ArrowDown: (node, count) => (node + 1) % count,
@@ -86,7 +91,7 @@ const NEXT_NODE = {
 };
 
 /**
- * One stop for Tab among all nodes, and the arrow keys from there.
+ * Moves the focus between nodes with the arrow keys. All nodes together are a single stop for the Tab key.
  * @param {KeyboardEvent} event
  * @param {import("../stage/stage.js").Stage} stage
  * @param {import("./embedded.js").Embedded} app

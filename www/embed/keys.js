@@ -31,7 +31,10 @@ function isNative(control, { key, ctrlKey, metaKey, altKey, isComposing }) {
  * @param {AbortSignal} signal
  */
 export function keepUsedKeys(root, signal) {
-  /** Some hosts act when a key is released. @type {Set<string>} */
+  /**
+   * The keys whose release is also kept from the host page, because some hosts act when a key is released.
+   * @type {Set<string>}
+   */
   const kept = new Set();
   const onKeyDown = (/** @type {KeyboardEvent} */ event) => {
     const control = /** @type {HTMLElement | null} */ (root.activeElement);

@@ -1,3 +1,3 @@
-// Like auto.js, for places that know no modules: a classic script beside it.
+// A classic script that loads auto.js from its own folder, for sites that cannot include ES modules.
 
 import(/** @type {HTMLScriptElement} */ (document.currentScript).src.replace(/[^/]*$/, "auto.js"));

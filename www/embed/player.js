@@ -1,5 +1,6 @@
-// Begins an embedded run: fetches what all of a page share and what the run needs, all at once, and says of it
-// what is known while the core is on its way. Fetched when the first element of a page comes into view.
+// Starts an embedded run. It fetches in parallel the files that all embeds of a page share and those that this run
+// needs, and shows the run's title and summary while the core loads. This file is fetched when a page's first element
+// comes into view.
 
 import { repairAddress } from "../core/address.js";
 import { fetchAhead, start } from "../core/engine.js";
@@ -46,7 +47,7 @@ function fetchStyles() {
  */
 export async function createPlayer(element, frame, options, isOver, take) {
   const [coreComes, textComes] = [fetchCore(), fetchAhead(options.source ?? {})];
-  // The page around may draw and answer between the steps.
+  // Yielding lets the host page render and handle input between the steps of loading.
   const [sheet] = await Promise.all([fetchStyles(), fetchWords(options.language).catch(() => {}), yieldToBrowser()]);
   if (isOver()) return null;
   const root = /** @type {ShadowRoot} */ (frame.getRootNode());

@@ -1,5 +1,5 @@
-// The contents of an embedded run's shadow root: title, picture, sentence and bar; and what connects them
-// with the element.
+// The contents of an embedded run's shadow root (title, figure, caption and control bar), and the code that connects
+// them to the custom element.
 
 import { prefersReducedMotion } from "../lib/theme.js";
 import { nodeName } from "../run/names.js";
@@ -27,22 +27,22 @@ import { fillBehindPoster, posterOf } from "./poster.js";
  *   words: string, action: string, violated: string[], taken: boolean}} State where a run stands; `taken` once the
  *   reader has made it their own */
 
-/** From these sizes down some of what is beside the picture is left out. */
+/** The width and the height, in pixels, below which some of the elements around the figure are left out. */
 const NARROW = 520;
 const LOW = 360;
 /** From this width up the code stands beside the picture. */
 const WIDE = 860;
-/** The size of a comfortable picture. */
+/** The figure's preferred height: a fraction of its width, within a minimum and a maximum in pixels. */
 const PICTURE = { perWidth: 0.6, least: 250, most: 420 };
-/** The width of letters, whatever font a reader has: those of Latin, and those of Chinese. */
+/** The assumed width in pixels of a Latin letter and of a Chinese character, whatever font the reader has. */
 const LETTER = 7.8,
   SIGN = 14.2;
-/** The space beside a line of the sentence. */
+/** The horizontal space, in pixels, that a line of the caption cannot use for text. */
 const BESIDE = 20;
 const LINES = { least: 2, most: 5 };
-/** The letters of a typical sentence of a step. A longer one gets a smaller font. */
+/** The number of letters in a typical caption of a step. A longer caption gets a smaller font. */
 const SENTENCE_LETTERS = 110;
-/** The intervals at which listeners hear of a run that plays, and screen readers get the nodes. */
+/** During playback, the intervals between change events and between updates of the screen reader's node list. */
 export const NOTIFY_EVERY_MS = 250;
 const NAMED_EVERY_MS = 1500;
 
@@ -53,7 +53,7 @@ export class Player {
   #app = new Embedded((error) => this.#showError(error));
   #closing = new AbortController();
   #visible = true;
-  /** True if it plays again when it is seen again. */
+  /** True if playback resumes when the element becomes visible again. */
   #waits = false;
   #notifiedMs = 0;
   #namedMs = 0;
@@ -69,7 +69,7 @@ export class Player {
   #tableLoading = null;
   /** True if an answer's page embeds the run, with the attribute `data-bare`; see bare.css. */
   #isBare;
-  /** Called when there is a run, before anybody else hears of it. */
+  /** Called when a run has been opened, before any other listener is notified. */
   whenOpen = () => {};
 
   /**
@@ -158,7 +158,7 @@ export class Player {
   }
 
   /**
-   * Says what it will be while the core is on its way.
+   * Shows the scenario's title and summary while the core is still loading.
    * @param {string | null} text the scenario's
    */
   announce(text) {
@@ -172,7 +172,7 @@ export class Player {
     this.#makeRoom();
   }
 
-  // ---- what the element passes on
+  // ---- methods that the element forwards to
 
   async open() {
     const { options } = this;
@@ -228,7 +228,7 @@ export class Player {
     const app = this.#app;
     if (app.closed || !app.run.playground) return;
     const { isTable, isCell } = app.run.frame.figure;
-    // A cell's run that the reader has opened keeps its table.
+    // The table stays visible when the reader opens the run of one of its cells.
     const isWanted = this.options.table ?? (isTable && (!isCell || this.#tableSource === this.#source));
     this.table.hidden = !isWanted;
     if (!isWanted && !this.#tableLoading) return;
@@ -288,7 +288,7 @@ export class Player {
     void this.#app.playback.goTo({ index }, true);
   }
 
-  /** Back to the run that is shown, from the reader's own. */
+  /** Discards the reader's own actions and returns to the run that the element's attributes specify. */
   async goBack() {
     const had = this.back.matches(":focus");
     await this.#app.goBack();
@@ -345,12 +345,12 @@ export class Player {
     this.#closing.abort();
     this.stage.close();
     this.#app.close();
-    // Another one may have taken its place by now.
+    // Only this player's own elements are removed, because another player may be using the frame by now.
     for (const part of [...this.parts, this.table]) part.remove();
     this.#tableLoading?.then((table) => table.close()).catch(() => {});
   }
 
-  // ---- inside
+  // ---- private methods
 
   #watch() {
     const { signal } = this.#closing;
@@ -376,15 +376,15 @@ export class Player {
     for (const sign of ["pointerenter", "focus"]) this.away.addEventListener(sign, address);
     this.away.addEventListener("click", (event) => {
       if (isMoreThere()) return;
-      // A tap comes before the code that makes the link.
+      // A tap has no hover before it, so the module that makes the link has not been fetched yet.
       event.preventDefault();
       void this.#address().then(() => window.open(this.away.href, "_blank", "noopener"));
     });
   }
 
   /**
-   * Keeps room for the longest sentence of the run, so that the picture stands still from one to the next. It is
-   * reckoned, not measured: a reader's font must not change what stands around it.
+   * Reserves space for the run's longest caption, so that the figure does not move when the caption changes. The space
+   * is estimated rather than measured, so that the reader's font does not affect the surrounding layout.
    */
   #makeRoom() {
     const width = (this.#isBare ? this.room : this.frame).clientWidth - BESIDE;
@@ -406,7 +406,7 @@ export class Player {
     this.#app.changed();
   }
 
-  /** Puts on what attributes say about the looks. */
+  /** Applies the options that affect the element's appearance. */
   #applyOptions() {
     const { options, frame } = this;
     const app = this.#app;
@@ -418,7 +418,7 @@ export class Player {
     else frame.tabIndex = -1;
     this.head.hidden = options.controls !== "all" && options.controls !== "watch";
     this.stage.watch(options.controls !== "all");
-    // Those who cannot reach the nodes can read them.
+    // When the nodes are not interactive, screen readers get a list that describes them instead of their buttons.
     this.stage.overlay.hidden = this.stage.watched;
     this.nodes.hidden = !this.stage.watched;
     this.#namedMs = 0;
@@ -442,10 +442,10 @@ export class Player {
     else this.stage.surface.recolour();
   }
 
-  /** The names of the parts. */
+  /** Sets the labels and accessible names of the player's elements, in the current language. */
   #name() {
     const app = this.#app;
-    // A narrow element shows the short one, and the long one is the name.
+    // A narrow element shows the short label; the long one is always the accessible name.
     fill(
       this.away,
       h("span", { class: "long" }, app.t("embed.open")),
@@ -476,14 +476,14 @@ export class Player {
     this.#showMoment();
   }
 
-  /** The link leads to the moment that is seen. */
+  /** Points the link that opens the full playground at the current step. */
   async #address() {
     try {
       const link = SITE && (await this.#app.momentLink());
       const query = this.#isBare ? `?lang=${this.#app.language}` : "";
       if (SITE && link) this.away.href = new URL(`.${query}#${link}`, SITE).href;
     } catch {
-      // Longer than a link may be, or not to be had now: what it was before leads to the beginning.
+      // The link is too long or cannot be made now. The previous address stays, which opens the run at its start.
     }
   }
 

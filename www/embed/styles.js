@@ -1,5 +1,5 @@
-// The styles of an embedded run as text, for a sheet that a Content-Security-Policy has nothing against. A
-// bundle holds them already, and brings another one of this function (xtask/bundle.mjs).
+// The styles of an embedded run as text, for a constructed style sheet, which a Content-Security-Policy does not block.
+// A bundle has the styles inlined, and replaces the function that fetches them (xtask/bundle.mjs).
 
 const FILES = [
   "../ui/palette.css",

@@ -1,6 +1,6 @@
 // The order in which a page's elements load. On a slow line, elements that load together all come late.
 
-/** An element that takes longer no longer holds up the others. */
+/** The time after which an element that is still loading stops delaying the other elements. */
 const TURN_MS_MAX = 20_000;
 
 /** @type {Map<HTMLElement, () => Promise<unknown>>} */
@@ -12,7 +12,7 @@ let turn;
 /** Calls `load` once the elements that are nearer to the reader have loaded. @param {HTMLElement} element @param {() => Promise<unknown>} load */
 export function loadInTurn(element, load) {
   waiting.set(element, load);
-  // The reader has scrolled on.
+  // If the reader has scrolled away from the element that is loading, a visible one need not wait for it.
   if (turn && isVisible(element) && !isVisible(turn.element)) turn.end();
   if (isBusy) return;
   isBusy = true;

@@ -1,5 +1,5 @@
-// The page's language: looks words up in the locale files and remembers the choice. English is there
-// from the start, being what stands in for missing words; Chinese is fetched for those who read it.
+// The page's language: looks up messages in the locale files and remembers the user's choice. English is always loaded,
+// because it is the fallback for missing messages; Chinese is fetched on demand.
 
 import { textOf } from "../lib/files.js";
 import en from "../locale/en.js";
@@ -27,12 +27,11 @@ const plain = (words, parameters) =>
     const value = parameters[name] ?? whole;
     return many ? `${value} ${String(value) === "1" ? one : many}` : String(value);
   });
-/** The functions that fill a sentence's holes: Chinese has its own way with blanks. */
+/** For each language, the function that fills a message's placeholders. Chinese has its own rules for spaces. */
 const FILLED = { en: plain, zh: plain };
 
 /**
- * Adds the words of a part of the page that is not always there. Whoever shows that part calls
- * `fetchWords` before.
+ * Adds the messages of a lazily loaded part of the page. The code that shows that part must call `fetchWords` first.
  * @param {Record<string, string>} english
  * @param {Load} load fetches the other language's
  */
@@ -42,8 +41,7 @@ export function addWords(english, load) {
 }
 
 /**
- * Makes sure that a language's words are there. Until then, and where they cannot be fetched, English
- * stands in.
+ * Fetches a language's messages. English is used until they arrive, and if they cannot be fetched.
  * @param {Language} language
  */
 export async function fetchWords(language) {
@@ -64,8 +62,8 @@ export async function fetchWords(language) {
 }
 
 /**
- * Lets a playground, or a page, say what the core says in the language of the page that shows it, whatever
- * that becomes meanwhile. Where its words cannot be fetched, it goes on in English.
+ * Gives `target`, a playground or a page, a translator of the core's texts into the page's language, even if that
+ * language changes during the download. If the translations cannot be fetched, the texts stay in English.
  * @param {{language: Language, engine?: object & {fetchPart?: (id: string) => unknown}}} page
  * @param {any} target
  * @param {string} [protocol] whose words it needs beside those of all
@@ -130,12 +128,12 @@ export function lookUp(language, key, parameters) {
   const own = TABLES[language]?.[key];
   const text = own ?? TABLES.en[key];
   if (!text || !parameters) return text;
-  // English that stands in is filled as English.
+  // An English fallback text is filled by the English rules, whatever the page's language.
   return (own === undefined ? plain : FILLED[language])(text, parameters);
 }
 
 /**
- * Words that came from the core in several languages.
+ * Picks the version for a language from a text that the core gives in several languages.
  * @param {Language} language
  * @param {Partial<import("../../crates/web/types/types.js").LanguageWords> | null | undefined} words
  */

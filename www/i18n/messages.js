@@ -35,7 +35,7 @@ const PIECES = / · |: |：/;
 
 const CHINESE_FIRST = /^\p{Script=Han}/u;
 const CHINESE_LAST = /\p{Script=Han}$/u;
-/** Punctuation with its own white space. */
+/** Matches full-width punctuation at the start of a text. Such characters include their own spacing. */
 const FULL_FIRST = /^[，。；：？！、（）“”]/;
 const FULL_LAST = /[，。；：？！、（）“”]$/;
 
@@ -50,7 +50,11 @@ export function addFallback({ words }) {
 /** The keys, values and site names of each run. They outlive a change of language. @type {WeakMap<Core, Set<string>>} */
 const userWords = new WeakMap();
 
-/** Python source names its holes, and the core numbers them. @param {string} template */
+/**
+ * A template with the names or numbers removed from its placeholders, so that the two forms can be compared: Python
+ * source names its placeholders, and the core numbers them.
+ * @param {string} template
+ */
 const withBareHoles = (template) => template.replace(/\{\w+\}/g, "{}");
 
 /** Equals `checksum` in xtask/src/subjects/translations.rs. @param {string} text */
@@ -62,10 +66,16 @@ const checksum = (text) =>
 
 /** @typedef {(template: string, hole: number) => boolean} IsData says whether a single word in a hole is a user's */
 
-/** An error quotes its input. @type {IsData} */
+/**
+ * True if a placeholder is in quotation marks, which is how an error message cites the user's input.
+ * @type {IsData}
+ */
 const isQuoted = (template, hole) => template.includes(`“{${hole}}”`);
 
-/** A phrase in which the single words of a user are data. @param {Phrase} phrase @param {IsData} isData @returns {Phrase} */
+/**
+ * A copy of a phrase in which single words that come from the user are plain strings, so that they are not translated.
+ * @param {Phrase} phrase @param {IsData} isData @returns {Phrase}
+ */
 function withData(phrase, isData) {
   if (typeof phrase === "string" || !phrase.values) return phrase;
   const { template } = phrase;
@@ -86,7 +96,10 @@ export class Translator {
    * @type {{core?: Core, data: Set<string>, source: Set<string>, sourceWordsRead: number}}
    */
   #run = { data: new Set(), source: new Set(), sourceWordsRead: 0 };
-  /** The names of ids. @type {Record<string, string>} */
+  /**
+   * The translated names of the core's ids, by id.
+   * @type {Record<string, string>}
+   */
   names = {};
 
   /** @param {Table[]} tables the first one that knows a word says it */
@@ -98,7 +111,10 @@ export class Translator {
     }
   }
 
-  /** A translator that falls back on a feature's table, and that says ids by their names. @param {Table} table */
+  /**
+   * A translator that also falls back on a feature's table, and that translates ids to their display names.
+   * @param {Table} table
+   */
   with(table) {
     const own = { names: this.names, words: Object.fromEntries(this.#words), sources: this.#sources };
     const translator = new Translator(own, table, { names: {}, words: this.names });
@@ -224,14 +240,14 @@ export class Translator {
     const chinese = [...special, template].map((key) => this.#entry(key)).find((entry) => entry !== undefined);
     if (chinese === undefined) {
       if (template === FIELD) return this.#field(values[0], values[1]);
-      // A template of signs alone needs no entry.
+      // A template without letters, only punctuation and placeholders, needs no entry in the table.
       if (LETTER.test(template)) return english;
     }
     return filled(chinese ?? template, (hole) => this.#text(values[Number(hole)] ?? ""));
   }
 
   /**
-   * A list without a known member keeps its commas, too.
+   * Translates a list. If none of its members has a translation, the English separator is kept too.
    * @param {string} separator
    * @param {Phrase[]} members
    */
@@ -242,7 +258,7 @@ export class Translator {
   }
 
   /**
-   * Translates a name with its value. After a name that stays, a single word stays too.
+   * Translates a field's name and value. If the name has no translation, a single-word value stays untranslated too.
    * @param {Phrase} name
    * @param {Phrase} value
    */
@@ -272,7 +288,7 @@ export class Translator {
 }
 
 /**
- * A Chinese template with something in each of its holes.
+ * Fills the placeholders of a Chinese template with the values that `value` returns.
  * @param {string} words
  * @param {(hole: string) => string} value
  */
@@ -283,8 +299,8 @@ export const filled = (words, value) =>
     .reduce(joined);
 
 /**
- * A template's piece and what stands in a hole, one after the other: with a blank where Chinese meets letters or
- * digits, and without one within Chinese, whatever turned out to be in the hole.
+ * Joins a piece of a template and a placeholder's value, with a space where Chinese meets Latin letters or digits, and
+ * without a space between Chinese characters.
  * @param {string} before
  * @param {string} after
  */

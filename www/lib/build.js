@@ -12,13 +12,16 @@
  * @property {(error: unknown) => Promise<never>} [explain] is given the error of a failed import
  */
 
-/** Empty in the sources, and wherever nothing is fetched. @type {Build} */
+/**
+ * Information about this script's build. It is empty when the unbundled sources run, and wherever nothing is fetched.
+ * @type {Build}
+ */
 // @ts-expect-error The bundler declares this variable.
 export const build = typeof $build === "object" ? $build : {};
 
-/** A file did not arrive. */
+/** The error for a file that could not be downloaded. */
 export class DownloadError extends Error {}
-/** A file cannot arrive, because the server has another build now. */
+/** The error for a file that cannot be downloaded because the server now has a different build. */
 export class BuildChangedError extends DownloadError {}
 
 /** True once the server is known to have another build. */
@@ -28,7 +31,10 @@ export const updateListeners = new Set();
 /** @type {Promise<boolean> | null} */
 let asking = null;
 
-/** On the site: the site's address, and the folder of this version, whose files never change. */
+/**
+ * The deployed site's base URL and the folder of this version, whose files never change. Undefined if the script is not
+ * served from such a folder.
+ */
 export const siteVersion = () => /^(.*\/)(version-\w{16})\/pkg\//.exec(build.entry ?? "")?.slice(1);
 
 /** True if the server has another build; false also if the server does not say. */
@@ -45,7 +51,7 @@ async function ask() {
   const served = (await (await fetch(`${folder}build.txt`, { cache: "no-cache" })).text()).trim();
   isOutdated = served !== own && /^(version-)?[\da-f]{16}$/.test(served);
   if (!isOutdated) return false;
-  // The host's next page gets the new build, without being asked.
+  // Refreshing the cached entry script gives the host site's next page the new build, without asking the user.
   if (build.isGuest) await refetchEntry().catch(() => {});
   for (const listener of updateListeners) listener();
   return true;
@@ -57,14 +63,14 @@ async function ask() {
  * @returns {Promise<never>}
  */
 export async function failDownload(what) {
-  // Of a worker's error only the message arrives, which `isLost` knows by this beginning.
+  // Only the message of a worker's error reaches the page, and `isLost` recognises it by this prefix.
   throw new ((await hasChanged()) ? BuildChangedError : DownloadError)(`Failed to fetch ${what}`);
 }
 
 // An import may also fail by a bug in the script, so its error stays unless the build has changed.
 build.explain = async (error) => Promise.reject((await hasChanged()) ? new BuildChangedError(String(error)) : error);
 
-/** A reload alone would take the entry script from the cache again. */
+/** Refreshes the cached entry script. A reload alone would take the old one from the cache again. */
 async function refetchEntry() {
   const address = build.entry?.replace(/\/version-\w{16}(?=\/pkg\/)/, "") ?? "";
   await (await fetch(address, { cache: "reload" })).blob();

@@ -5,7 +5,7 @@
  * counts compressed bytes, which a script does not see.
  */
 const LENGTH_AT = 15;
-/** A shorter download would only make its bar flicker. */
+/** The delay before progress is reported. For a shorter download the progress bar would only flicker. */
 const QUIET_MS = 400;
 
 /** Called with the progress of the present downloads, per mille, and with null after them. @type {Set<(permille: number | null) => void>} */
@@ -13,7 +13,10 @@ export const downloadListeners = new Set();
 
 let [pending, received, expected] = [0, 0, 0];
 
-/** Counts a module's bytes, and leaves the response to its reader. @param {Response} response */
+/**
+ * Counts a module's bytes as they arrive, without consuming the response.
+ * @param {Response} response
+ */
 export async function measureDownload(response) {
   const reader = /** @type {ReadableStream<Uint8Array>} */ (response.clone().body).getReader();
   const head = new Uint8Array(LENGTH_AT + 4);

@@ -3,13 +3,20 @@
 import { BuildChangedError, build, failDownload, hasChanged, isOutdated, siteVersion } from "./build.js";
 import { measureDownload } from "./download-progress.js";
 
-/** A cache may hold another build's file, or remember that a file was missing. @type {RequestCache[]} */
+/**
+ * The cache modes to try, in order. The second bypasses the cache, which may hold another build's file or a cached “not
+ * found”.
+ * @type {RequestCache[]}
+ */
 const ATTEMPTS = ["default", "reload"];
 
 /** @param {Response} answer */
 const typeOf = (answer) => answer.headers.get("content-type") ?? "";
 
-/** Some servers answer with a page where they have no file. @param {Response} answer */
+/**
+ * True if a response holds the requested file. Some servers answer with an HTML page when a file is missing.
+ * @param {Response} answer
+ */
 const isFile = (answer) => answer.ok && !typeOf(answer).includes("html");
 
 /** The modules that did not arrive. @type {Set<string>} */
@@ -39,7 +46,8 @@ export async function downloadModule(address) {
 
 /** A text of this build; null if the build has none of that name. @param {URL} address */
 export async function downloadText(address) {
-  // A text does not name its build, and a file server ignores the query. So the server is asked at the same time.
+  // A text file does not name its build, and a file server ignores the query. So the server's build is checked in
+  // parallel.
   const [text, isOther] = await Promise.all([fetchText(address).catch(() => {}), !siteVersion() && hasChanged()]);
   if (isOther || text === undefined || (text === null && (await hasChanged()))) return failDownload(address.pathname);
   return text;

@@ -1,7 +1,8 @@
 // Files that are dropped anywhere on a page.
 
 /**
- * Several files at once are refused: the verdict on the first would pass for the verdict on all.
+ * Passes a file that is dropped on the page to `take`. Several files at once are refused, because the verdict on the
+ * first could be mistaken for the verdict on all.
  * @param {{t(key: "toast.severalFiles", values: {count: number}): string, toast(text: string, mood: "bad"): void}} page
  * @param {(file: File, event: DragEvent) => void} take
  */

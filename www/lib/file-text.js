@@ -38,7 +38,7 @@ export async function unpacked(file, bytesMax) {
  */
 export function encodingOf(label) {
   const { encoding } = new TextDecoder(label);
-  // The standard gives both one decoder, but Node.js does not.
+  // The Encoding Standard gives GBK and GB18030 the same decoder, but Node.js does not.
   return encoding === "gbk" ? "gb18030" : encoding;
 }
 
@@ -92,7 +92,10 @@ function decodeAs(bytes, encoding, { fatal = false, mayBeCut = false } = {}) {
   return decoder.decode(bytes, { stream: true }) + (mayBeCut ? "" : decoder.decode());
 }
 
-/** Null if the bytes are not in this encoding. @param {Uint8Array} bytes @param {string} encoding */
+/**
+ * Decodes bytes, or returns null if they are not valid in this encoding.
+ * @param {Uint8Array} bytes @param {string} encoding
+ */
 function strictly(bytes, encoding, mayBeCut = false) {
   try {
     return decodeAs(bytes, encoding, { fatal: true, mayBeCut });
@@ -109,7 +112,10 @@ function markedEncoding([first, second, third]) {
   return first === 0xef && second === 0xbb && third === 0xbf ? "utf-8" : null;
 }
 
-/** Bisects, because a valid text may hold U+FFFD itself. @param {Uint8Array} bytes @param {string} encoding */
+/**
+ * Finds the first invalid bytes by bisection. A search for U+FFFD would not do, because a valid text may contain it.
+ * @param {Uint8Array} bytes @param {string} encoding
+ */
 function firstDamage(bytes, encoding) {
   let [good, bad, before] = [0, bytes.length + 1, ""];
   while (bad - good > 1) {

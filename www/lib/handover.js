@@ -6,7 +6,7 @@ export const DROPPED = "#dropped";
 const STORE = "files";
 
 /**
- * Leaves a file, or none, in place of the one that was there.
+ * Stores a file in IndexedDB, or clears the entry, and returns the file that was stored before.
  * @param {File | null} file
  * @returns {Promise<File | null>} the one that was there
  */

@@ -1,10 +1,13 @@
 // The posters of built-in runs: pictures that are shown while the code loads. `dist` and `export` write them
 // (npm/render/posters.js), so a checkout has none.
 
-/** As in build.js, whose other code the first script must not wait for. @type {import("./build.js").Build} */
+/**
+ * The same value as `build` in build.js. It is repeated here so that the first script need not wait for that file.
+ * @type {import("./build.js").Build}
+ */
 // @ts-expect-error The bundler declares this variable.
 const build = typeof $build === "object" ? $build : {};
-/** In a variable, or a user's bundler would look for the files. */
+/** This script's URL. It is kept in a variable, because a user's bundler would otherwise try to resolve the posters. */
 const SCRIPT = import.meta.url;
 
 /** The stage's size on a laptop and on a phone, in the page and in an element. Elsewhere a poster is scaled. */
@@ -14,7 +17,7 @@ export const POSTER_SIZES = {
   "embed-wide": { width: 750, height: 312 },
   "embed-narrow": { width: 358, height: 292 },
 };
-/** A narrower place gets the narrow poster. */
+/** The width in pixels from which the wide poster is used instead of the narrow one. */
 const WIDE_FROM = 640;
 
 /**
@@ -25,7 +28,10 @@ const WIDE_FROM = 640;
 /** @type {(id: string, language: string, size: string) => string} */
 export const posterName = (id, language, size) => `${id}.${language}.${size}.svg`;
 
-/** Null if the server has no posters, or the download fails. @param {PosterRequest} request @returns {Promise<Poster | null>} */
+/**
+ * Fetches the poster of a built-in run. Resolves to null if the server has no posters or the download fails.
+ * @param {PosterRequest} request @returns {Promise<Poster | null>}
+ */
 export async function fetchPoster({ id, language, place, width, step }) {
   if (!build.posters || !/^[\w-]+\/[\w-]+$/.test(id)) return null;
   const name = posterName(id, language, `${place}-${width < WIDE_FROM ? "narrow" : "wide"}`);
@@ -40,7 +46,7 @@ export async function fetchPoster({ id, language, place, width, step }) {
   const picture = file?.querySelector(step === undefined ? "[data-step]" : `[data-step="${step}"]`);
   const { title, colours = "" } = file?.dataset ?? {};
   if (!title || !(picture instanceof SVGSVGElement)) return title ? { title } : null;
-  // A policy may refuse the attribute `style`, but not this property.
+  // A Content-Security-Policy may block the attribute `style`, but not this property.
   picture.style.cssText = colours;
   return { title, picture, caption: picture.dataset.caption };
 }

@@ -1,6 +1,6 @@
 // The end of a press, for changes that must not come between a press and its click.
 
-/** A context menu takes the release away from the page. */
+/** The events that end a press. When a context menu opens, the page gets no `pointerup`. */
 const ENDS = ["pointerup", "pointercancel", "contextmenu"];
 /** A finger's click comes a moment after its release. */
 const CLICK_MS = 60;

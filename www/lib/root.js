@@ -7,7 +7,10 @@ export const ROOT = new URL("../../", import.meta.url);
 /** The address of a worker or a style sheet that is loaded later. @param {string} path below www/ */
 export const assetAddress = (path) => new URL(`../${path}`, import.meta.url);
 
-/** The playground that others can open. @type {URL | null} */
+/**
+ * The URL of the playground site that other people can open; null if there is none.
+ * @type {URL | null}
+ */
 export const SITE = ROOT;
 
 /** The folder of the manual. @type {string | null} */

@@ -17,7 +17,10 @@ export class WorkerClient {
   /** @type {Map<number, Pending>} */
   #pending = new Map();
   #lastId = 0;
-  /** Why the worker is gone, unless the page has ended it. @type {Error | null} */
+  /**
+   * The reason why the worker failed. Null while it runs, and if the page itself ended it.
+   * @type {Error | null}
+   */
   #failure = null;
 
   /**
@@ -82,7 +85,7 @@ export class WorkerClient {
 }
 
 /**
- * The worker's end. A call does not wait for earlier ones, so a notice can reach a handler that is at work.
+ * Serves calls inside the worker. A call does not wait for earlier ones, so a notice can arrive while a handler runs.
  * @param {Handlers} handlers
  * @param {MessagePort} [port] in place of the worker's own, if the page serves itself
  */
@@ -103,7 +106,11 @@ let channel;
 /** @type {(() => void)[]} */
 const waiting = [];
 
-/** Lets calls in between two slices of a handler's work. A timer would wait four milliseconds. @returns {Promise<void>} */
+/**
+ * Yields to the event loop, so that calls can arrive between two slices of a handler's work. A timer is not used,
+ * because it would wait four milliseconds.
+ * @returns {Promise<void>}
+ */
 export function yieldToCalls() {
   const { port1, port2 } = (channel ??= new MessageChannel());
   port1.onmessage = () => waiting.shift()?.();

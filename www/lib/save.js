@@ -1,4 +1,4 @@
-// The ways out of the page: by the clipboard, or as a file.
+// Exports data from the page, to the clipboard or as a file.
 
 import { h } from "./dom.js";
 
@@ -32,7 +32,7 @@ export async function copyPng(png) {
 }
 
 /**
- * Gives the browser a file to keep.
+ * Has the browser save content as a downloaded file.
  * @param {string} name
  * @param {Blob} content
  */
@@ -43,7 +43,7 @@ export function saveFile(name, content) {
 }
 
 /**
- * The pixels of what a function draws, by default at twice the size in which it is meant.
+ * Renders what a function draws as a PNG, by default at twice the nominal size.
  * @param {number} width
  * @param {number} height
  * @param {(context: CanvasRenderingContext2D) => void} draw

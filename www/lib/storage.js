@@ -16,7 +16,7 @@ export function recall(name) {
 }
 
 /**
- * The names of all that is kept whose names begin so.
+ * The names of all stored entries that begin with a prefix.
  * @param {string} beginning
  * @returns {string[]}
  */

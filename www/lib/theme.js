@@ -59,7 +59,7 @@ export function readColours(host = document.body, scheme = "") {
   const probe = document.createElement("span");
   probe.hidden = true;
   probe.style.colorScheme = scheme;
-  // Forced colours give all text one colour; the palette knows better.
+  // Forced-colours mode would give all text one colour, and the probe must report the palette's own colours.
   probe.style.forcedColorAdjust = "none";
   host.append(probe);
   const resolved = /** @type {Colours} */ ({});

@@ -8,8 +8,8 @@ import { assetAddress } from "./root.js";
 const HISTORY_WORKER = "features/history/history-worker.js";
 
 /**
- * A page that a sandboxed frame has opened has no origin, and may start a worker from a text of its own alone. That
- * one fetches what it is, and is told then what was said to it meanwhile.
+ * Starts a worker. A page opened from a sandboxed frame has no origin, and may start a worker only from a blob. In that
+ * case a small stub imports the real script, and then replays the messages that arrived in the meantime.
  * @param {URL} address
  */
 function worker(address) {
@@ -52,7 +52,7 @@ const sheets = new Map();
 export function addStyles(path) {
   const known = sheets.get(path);
   if (known) return known;
-  // Pictures have the colours of the page's sheets, which a page without an origin could not read else.
+  // Exported pictures take their colours from the style sheets, which a page without an origin can read only with CORS.
   const link = h("link", { rel: "stylesheet", crossorigin: "anonymous", href: assetAddress(path) });
   const loading = new Promise((resolve, reject) => {
     link.onload = resolve;

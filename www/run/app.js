@@ -12,7 +12,10 @@ export class App extends RunPage {
   panels = new Panels(this);
   /** @type {SavedRuns} */
   savedRuns = new SavedRuns(this);
-  /** Writes the browser's history, from the first view that fills the screen. @type {Views | undefined} */
+  /**
+   * Manages the browser's history entries. Undefined until the first full-screen view opens.
+   * @type {Views | undefined}
+   */
   views;
 
   /**

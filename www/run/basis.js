@@ -8,9 +8,15 @@ import { fieldsOf } from "../core/fields.js";
 
 /** @import { App } from "./app.js" */
 
-/** By frame, since a step may switch a rule. @type {WeakMap<object, string>} */
+/**
+ * A cache of the results of `startOf`. It is keyed by frame, because a step may switch a rule on or off.
+ * @type {WeakMap<object, string>}
+ */
 const starts = new WeakMap();
-/** By playground. @type {WeakMap<object, string | undefined>} */
+/**
+ * A cache of the results of `cellRequest`, keyed by playground.
+ * @type {WeakMap<object, string | undefined>}
+ */
 const cells = new WeakMap();
 
 /** The core's text of the run's start, with its source and the present rules. @param {App} app */
@@ -20,7 +26,11 @@ function startOf({ run: { frame, playground } }) {
   return text;
 }
 
-/** The budget and options of the table's cell whose run is open. It may throw for a missing part. @param {App} app */
+/**
+ * The search budget and options of the table cell whose run is open. Throws if a module of the core that it needs has
+ * not been fetched.
+ * @param {App} app
+ */
 export function cellRequest({ run: { frame, playground } }) {
   if (frame.figure.isCell && !cells.has(playground))
     cells.set(playground, callCore(() => tableAnswer(fieldsOf({ request: "cell" }), playground.text())) ?? undefined);
@@ -32,7 +42,11 @@ export class Basis {
   #start;
   /** For a result from a later step, the branch that has this step. */
   #branch;
-  /** The start of the run that the result has found, with the rules before and after its given steps. @type {string[]} */
+  /**
+   * The start texts of the run that the search found: with the rules as they are before, and after, the steps from
+   * which the search began.
+   * @type {string[]}
+   */
   #found = [];
   #isOpening = false;
 

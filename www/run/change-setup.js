@@ -13,14 +13,17 @@ import { prefersReducedMotion } from "../lib/theme.js";
 
 /** The runs that changes have replaced, the latest last. @type {WeakMap<RunPage, Former[]>} */
 const formerRuns = new WeakMap();
-/** The pages whose run was edited after the last change. Only Undo leads back from there, edit by edit. */
+/**
+ * The pages whose run was edited after the last setup change. There the former run can be restored only by undoing each
+ * edit in turn.
+ */
 const edited = new WeakSet();
 const FORMER_MAX = 20;
-/** The field of a change that opens another scenario. */
+/** The field name under which opening a table cell's scenario is recorded as a setup change. */
 const CELL = "cell";
 
 /**
- * Opens the scenario with that value. Playback and the selection stay as they are.
+ * Reopens the scenario with one setup field set to a new value. Playback and the selection stay as they are.
  * @param {RunPage} page
  * @param {string} field as `Playground.withSetup` names it, such as `setting.write-quorum`
  * @param {string} value
@@ -35,9 +38,9 @@ export const openCell = (page, text) => replaceRun(page, CELL, () => text);
 /** @param {RunPage} page @param {string} field @param {() => string} textOf the new scenario */
 async function replaceRun(page, field, textOf) {
   const { run } = page;
-  // A workload shows only while the run plays.
+  // The effect of a workload is visible only during playback.
   const plays = ["workload", "restLow", "restHigh"].includes(field);
-  // Opening anything else ends what can be taken back.
+  // Opening an unrelated run clears the list of former runs that can be restored.
   if (!formerRuns.has(page))
     page.on("open", ({ isSame, replaces }) => {
       edited[isSame ? "add" : "delete"](page);
@@ -47,18 +50,18 @@ async function replaceRun(page, field, textOf) {
   formerRuns.set(page, runs);
   try {
     const text = await callCoreAsync(textOf);
-    // The present run is saved first, as what it is.
+    // The current run is saved first, before the change affects it.
     page.emit("closing");
     run.saveRecoveryPoint(true);
     const { recoveryLink: link, recoveryText, scenarioId, isModified } = run;
     const draft = field === CELL ? page.savedRuns?.drafts.protocol : undefined;
-    // One value is not worth a place among the saved runs.
+    // The new run counts as unmodified, because one changed value is not worth an entry among the saved runs.
     await reopen(
       page,
       () => run.openText(text, { isModified: false, replaces: true, plays: !["level", "steps", CELL].includes(field) }),
       plays,
     );
-    // After a look at several cells, one Undo leads back.
+    // After the user has viewed several cells in a row, a single Undo returns to the run before the first.
     const isBrowsing = field === CELL && runs.at(-1)?.field === CELL && !isModified;
     const all = isBrowsing ? runs : [...runs, { link, text: recoveryText, scenarioId, isModified, field, draft }];
     formerRuns.set(page, all.slice(-FORMER_MAX));

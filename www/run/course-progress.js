@@ -4,7 +4,10 @@ import { recall, remember } from "../lib/storage.js";
 
 const PROGRESS = "course";
 
-/** The names of what has been done. @returns {Set<string>} */
+/**
+ * The names of the lessons, challenges and tasks that the user has finished.
+ * @returns {Set<string>}
+ */
 export function done() {
   try {
     const kept = JSON.parse(recall(PROGRESS) ?? "[]");

@@ -6,7 +6,7 @@ import { h, stopShortcuts } from "../lib/dom.js";
 
 /** @typedef {import("../lib/file-text.js").Decoded} Decoded */
 
-/** By their labels for `TextDecoder`. */
+/** The encodings that the dialog offers, identified by their `TextDecoder` labels. */
 const ENCODINGS = /** @type {const} */ ([
   "gb18030",
   "big5",

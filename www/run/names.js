@@ -1,4 +1,4 @@
-// Nodes and clients in words.
+// Names and descriptions of nodes and clients, as text for the user.
 
 import { CLIENT_BASE } from "../core/types.js";
 
@@ -17,7 +17,7 @@ export const endpointId = (source, endpoint) =>
   endpoint >= CLIENT_BASE ? endpointName(source, endpoint) : `n${endpoint + 1}`;
 
 /**
- * "Node n3, candidate, term 4, log 2, commit 1".
+ * A one-line description of a node, such as "Node n3, candidate, term 4, log 2, commit 1".
  * @param {import("./page.js").Page} page
  * @param {Source} source
  * @param {number} node

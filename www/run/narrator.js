@@ -1,9 +1,10 @@
-// Chooses the step that the caption describes, and paces playback for the reader.
+// Chooses the step that the caption describes, and paces playback so that captions can be read.
 //
-// A paused run shows the sentence of its present step. A playing run holds a significant sentence. Playback waits at
-// the first sentence of each pattern, such as the first vote of an election, and passes through the repetitions.
-// After a move whose outcome the core foresees, playback waits only at a few steps that lead there.
-// Once the run is steady or stuck, its situation takes the headline and keeps it.
+// A paused run shows the sentence that describes its current step. A playing run keeps showing the sentence of the last
+// significant step. Playback waits at the first sentence of each pattern (sentences that differ only in numbers and
+// names), such as the first vote of an election, and does not wait at the repetitions. After a user's move whose
+// outcome the core can predict, playback waits only at a few steps that lead to that outcome. Once the run is steady or
+// stuck, a summary of its situation becomes the headline and stays there.
 
 import { clamp, range } from "../drawing/geometry.js";
 import { markChanges } from "../drawing/changes.js";
@@ -19,7 +20,7 @@ import "./sentences.js";
  * @import { CaptionContent } from "./caption.js"
  */
 
-/** The longest waits at a sentence. Reading goes on while the next message flies. */
+/** The longest waits at a sentence. The user can go on reading while the next message is in flight. */
 const WAIT_MS = { first: 1600, repeated: 1000 };
 /** The longest time for which a held sentence keeps a later significant sentence from being shown. */
 const HOLD_MS = 3500;
@@ -28,14 +29,18 @@ const HOLD_MS = 3500;
  * steps, so it waits longer for the next one; a `settled` run has none.
  */
 const SITUATION_MS = { settled: 2000, busy: 6000 };
-/** While no significant step happens, the speed-up grows by 1 every `rampMs`. */
+/**
+ * The parameters of the speed-up during routine steps. While no significant step happens, it grows by 1 every `rampMs`.
+ */
 const HURRY = { rampMs: 500, usual: 2, afterMove: 10, afterMoveMs: 10_000, untilSteady: 6, untilSteadyMs: 40_000 };
 /** The outcome of a move is shown within `ms`. Each sentence on the way takes at least `stopMs`. */
 const OUTCOME = { ms: 8400, stopMs: 2100 };
 /** Larger clusters have too many steps to examine each while playing. */
 const PACED_NODES_MAX = 9;
 const STEPS_PER_FRAME_MAX = 8;
-/** A move may consist of several steps. The caption describes so many before the last one. */
+/**
+ * A user's move may consist of several steps. This is the most steps before the last one that the caption describes.
+ */
 const EARLIER_STEPS_MAX = 2;
 
 export class Narrator {
@@ -95,7 +100,7 @@ export class Narrator {
     return playback.speed <= 1 && !playback.loop && !this.#isInLesson && run.frame.nodes.length <= PACED_NODES_MAX;
   }
 
-  /** True if nothing more will happen that is worth a sentence. */
+  /** True if no further significant step will happen in the run. */
   get isSettled() {
     return this.page.playback.isQuiet || Boolean(this.#situation.present?.isSettled);
   }
@@ -187,7 +192,11 @@ export class Narrator {
     return { marked: found.question, answer };
   }
 
-  /** Called in the first frame that plays after a move, so a paused run pays nothing. @param {number} from */
+  /**
+   * Plans the steps to show up to the outcome of a user's move. It is called in the first frame that plays after the
+   * move, so it costs nothing while the run is paused.
+   * @param {number} from
+   */
   #lookAhead(from) {
     const { byHand, playground } = this.page.run;
     if (byHand || !this.isPacing) return;
@@ -274,7 +283,11 @@ export class Narrator {
     return this.#withVerdict(content) ?? this.#withSituation({ ...content, aside: this.#aside(index) });
   }
 
-  /** The figure's verdict as the headline, unless an author narrates. @param {CaptionContent} step @returns {CaptionContent | null} */
+  /**
+   * A caption with the figure's verdict as its headline. Null if there is none to show, or if the author has a note
+   * here.
+   * @param {CaptionContent} step @returns {CaptionContent | null}
+   */
   #withVerdict(step) {
     const { run, playback } = this.page;
     const { verdict, frame } = this.#figure;
@@ -282,7 +295,11 @@ export class Narrator {
     return verdict.leads ? { text: verdict.text, mood: verdict.mood, aside: step.text } : null;
   }
 
-  /** The situation is the headline or the heading, and the step takes the other place. @param {CaptionContent} step @returns {CaptionContent} */
+  /**
+   * Adds the run's situation to a step's caption. One of the two becomes the headline, and the other the heading above
+   * it.
+   * @param {CaptionContent} step @returns {CaptionContent}
+   */
   #withSituation(step) {
     const { run, playback } = this.page;
     const situation = this.#situation.present;

@@ -1,12 +1,12 @@
-// The operations that a client offers: the operations of the protocol's descriptor, their parts, and what
-// was written into each part last, offered again.
+// The operations that a client's form offers: those in the protocol's descriptor, their arguments (“parts”), and the
+// last value of each argument, which becomes its next default.
 
 import { lookUp } from "../i18n/i18n.js";
 
 /** @typedef {import("./run-page.js").RunPage} RunPage */
 
 /**
- * The defaults of an operation's parts; any other part is a word like a key.
+ * The default values of an operation's arguments. Any other argument defaults to a word, as a key does.
  * @type {Record<string, string>}
  */
 const FIRST = {
@@ -23,7 +23,11 @@ const FIRST = {
 /** In a bank, a key is an account and a value is a balance. */
 const FIRST_IN_BANK = { key: "a", value: "100", payer: "a", payee: "b", amount: "10" };
 
-/** By protocol, because a value that suits one protocol may be refused by another. @type {Map<string, {operation: string, values: Record<string, string>}>} */
+/**
+ * The request that the form offers next, by protocol, because a value that suits one protocol may be refused by
+ * another.
+ * @type {Map<string, {operation: string, values: Record<string, string>}>}
+ */
 const nextRequests = new Map();
 
 /** The request that the form offers next. The first is a transfer in a bank, and otherwise a write. @param {RunPage} app */
@@ -45,14 +49,17 @@ export function partsOf(app, name) {
   return app.run.descriptor.operations.find((operation) => operation.name === name)?.parts ?? [];
 }
 
-/** Empty where the protocol has no operation. @param {RunPage} app */
+/**
+ * The name of the operation that the form offers next; empty if the protocol has no operations.
+ * @param {RunPage} app
+ */
 export const offeredOperation = (app) => nextRequest(app).operation;
 
 /** @param {RunPage} app @param {string} part */
 export const offeredValue = (app, part) => nextRequest(app).values[part] ?? "x";
 
 /**
- * The name of a part in the page's language; a part that the page has no word for keeps its own.
+ * The name of an operation's argument in the page's language, or its id with spaces if there is no translation.
  * @param {RunPage} app
  * @param {string} part
  */
@@ -61,7 +68,7 @@ export function partWords(app, part) {
 }
 
 /**
- * The operation as it is written.
+ * An operation in scenario notation: its name, followed by the values of its arguments.
  * @param {RunPage} app
  * @param {string} name
  * @param {(part: string) => string} valueOf
@@ -71,8 +78,8 @@ export function phrase(app, name, valueOf) {
 }
 
 /**
- * Remembers what was asked. Asking twice should write something new: a value that is a number counts on,
- * and what was written is what is expected next.
+ * Stores a request as the form's next default. So that repeating it writes something new, a numeric value is
+ * incremented; the value just written becomes the next expected value.
  * @param {RunPage} app
  * @param {string} name
  * @param {(part: string) => string} valueOf

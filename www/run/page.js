@@ -34,7 +34,10 @@ import { keepTheme, startTheme } from "../lib/theme.js";
  * @property {unknown} failure an internal error, or a file that could not be fetched
  */
 
-/** After a hidden tab or a long pause the clock continues where it stood. */
+/**
+ * The most time that one animation frame may advance the clock, so that it does not jump after a hidden tab or a long
+ * pause.
+ */
 const FRAME_MAX_MS = 64;
 
 /** Lets the browser draw and handle input before more is done. */
@@ -49,9 +52,15 @@ export class Page extends Emitter {
   /** Translates the core's messages; null for English. @type {import("../i18n/messages.js").Translator | null} */
   translator = null;
   theme = startTheme();
-  /** Each kind of page has its own. @type {import("./playback.js").Playback} */
+  /**
+   * The playback clock. Each kind of page sets its own subclass.
+   * @type {import("./playback.js").Playback}
+   */
   playback = /** @type {any} */ (null);
-  /** Adds a node module that the core misses, or throws. @type {((missing: import("../core/types.js").CoreError) => Promise<void>) | undefined} */
+  /**
+   * Obtains and adds a node module that the core reports as missing, or throws.
+   * @type {((missing: import("../core/types.js").CoreError) => Promise<void>) | undefined}
+   */
   requestModule;
   /** Opens SQL in the editor, on a page that has one. @type {((text: string) => Promise<unknown>) | undefined} */
   openSql;

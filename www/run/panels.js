@@ -18,8 +18,8 @@
  *   & {work: string}} AddressedRun
  */
 /**
- * The analysis of a violation. While its reduced run is open, the address names the `original`, from which both can be
- * had again; `isSwitching` while one replaces the other.
+ * The state of the analysis of a violation. While its reduced run is open, the URL names the `original` run, from which
+ * both can be rebuilt. `isSwitching` is true while one of the two replaces the other.
  * @typedef {{property: string, original: AddressedRun | null, isSwitching: boolean}} ShownAnalysis
  */
 
@@ -28,7 +28,10 @@ export class Panels {
   current = "";
   /** What the open panel draws on the space-time diagram. @type {DiagramOverlay | null} */
   overlay = null;
-  /** What is shown in place of the stage. @type {ShownAnalysis | null} */
+  /**
+   * The analysis of a violation that is shown in place of the stage; null if there is none.
+   * @type {ShownAnalysis | null}
+   */
   why = null;
 
   /** @param {import("./run-page.js").RunPage} page */
@@ -52,7 +55,10 @@ export class Panels {
     this.why = why;
   }
 
-  /** Called by whoever shows the panels. @param {string} id */
+  /**
+   * Records which panel is now open. It is called by the code that displays the panels.
+   * @param {string} id
+   */
   markShown(id) {
     this.current = id;
     this.page.emit("panel", id);

@@ -31,7 +31,7 @@ export class Playback {
     return this.simMs;
   }
 
-  /** True if it plays, or will once it is released. */
+  /** True if the run is playing, or will resume when the last hold on playback is released. */
   get isUnderWay() {
     return this.playing || this.#resumes;
   }
@@ -101,7 +101,7 @@ export class Playback {
     else {
       const step = (passedMs / 1000) * RATE * this.speed;
       const scaled = step * this.timeScale(next - this.simMs, passedMs);
-      // Fast time ends at the next event.
+      // The speed-up must not carry the clock past the next event.
       this.simMs = Math.min(this.simMs + scaled, Math.max(next, this.simMs + step));
       this.advance(passedMs);
     }

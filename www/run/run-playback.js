@@ -1,5 +1,5 @@
-// Playback of one run: by time, or a beat for each action in a manual run; with time to read each caption, and with
-// stepping and seeking.
+// Playback of one run: by simulated time or, in a manual run, one fixed interval (a “beat”) per action. It leaves time
+// to read each caption, and supports stepping and seeking.
 
 import { CODE, Code } from "../core/action-rows.js";
 import { isCoreError } from "../core/errors.js";
@@ -21,20 +21,23 @@ const GLIDE_MS = 320;
 /** While a caption is read, a timed run approaches its next step at this part of its speed. */
 const READING_PACE = 0.15;
 
-/** No note has this index. */
+/** A value of `#noteIndex` that matches no note, and so means that no note has been read. */
 const NOT_READ = -2;
 
 /** @extends {Playback<import("./run-page.js").RunPage>} */
 export class RunPlayback extends Playback {
-  /** True while a run that somebody has sent waits to be played. */
+  /** True while a run that was shared with the user waits for them to press Play. */
   #isInvited = false;
-  /** The steps that play round and round. @type {import("../../crates/web/types/types.js").Lasso | null} */
+  /**
+   * The loop of steps (a lasso) that playback repeats endlessly; null if there is none.
+   * @type {import("../../crates/web/types/types.js").Lasso | null}
+   */
   loop = null;
   /** True after Pause or a single step. A run also stands still at its end, at a violation, or after Undo. */
   isPausedByUser = false;
   /** False in an answer's live figure, whose decisive step may follow the violation. */
   pausesAtViolations = true;
-  /** True while the user aims at a move. Time stands still, but the run counts as playing. */
+  /** True while the user is about to pick a move. Time stands still, but the run counts as playing. */
   #isSuspended = false;
   #beatMs = 0;
   #beatApplied = false;
@@ -43,11 +46,14 @@ export class RunPlayback extends Playback {
   #continuedFrom = -1;
   /** The frame at which nothing was left to happen. @type {object | null} */
   #quietFrame = null;
-  /** True if playback stopped only for that reason, so that the user's next action resumes it. */
+  /** True if playback stopped only because no event was left, so that the user's next action resumes it. */
   #awaitsAction = false;
   #quiet = 1;
   #noteIndex = NOT_READ;
-  /** After a step: the time that is drawn, on its way to the new one. @type {{from: number, to: number, passedMs: number} | null} */
+  /**
+   * The animation of the displayed time towards the new time after a step; null if none is under way.
+   * @type {{from: number, to: number, passedMs: number} | null}
+   */
   #glide = null;
 
   /** @param {import("./run-page.js").RunPage} page */
@@ -189,7 +195,7 @@ export class RunPlayback extends Playback {
       const goesOn = "ms" in at ? playground.playUntil(at.ms) > 0 : index < at.index && playground.forward();
       playground.setContinuing(true);
       if (goesOn) return (DONE - 1) * ("ms" in at ? nowMs / (at.ms + 1) : index / at.index);
-      // A short way is over before anybody waits for it.
+      // Showing the result here makes a short seek take effect at once, before the caller awaits it.
       this.jump();
       return DONE;
     };
@@ -216,7 +222,9 @@ export class RunPlayback extends Playback {
     this.#dropBeat();
   }
 
-  /** After an action of the user: this clock and the core's agree up to the fraction. */
+  /**
+   * Resynchronises the playback clock with the core's after a user action, keeping only the fraction of a millisecond.
+   */
   settle() {
     const { nowMs, index } = this.page.run.frame.cursor;
     if (nowMs > this.simMs || this.simMs - nowMs >= 1) this.simMs = nowMs;
@@ -256,7 +264,7 @@ export class RunPlayback extends Playback {
   timeScale(gapMs, passedMs) {
     if (this.isWaiting) return READING_PACE;
     const wanted = this.page.run.frame.messages.length > 0 ? 1 : Math.min(QUIET_FACTOR, Math.max(1, gapMs / 6));
-    // Fast time begins gently and ends at once.
+    // The speed-up grows gradually, but drops at once.
     this.#quiet = Math.min(wanted, this.#quiet * (1 + passedMs / 120));
     return Math.max(this.#quiet, this.page.caption.narrator?.hurry ?? 1);
   }
@@ -270,7 +278,7 @@ export class RunPlayback extends Playback {
     const player = caption.narrator?.isPacing ? caption.narrator : run.playground;
     if (player.playUntil(Math.floor(this.simMs)) === 0) return;
     this.#showPlayed();
-    // Costly actions slow the clock.
+    // If actions take long to compute, the clock slows down rather than running ahead of the core.
     this.simMs = Math.min(this.simMs, run.frame.cursor.nowMs + 1);
   }
 
@@ -323,7 +331,7 @@ export class RunPlayback extends Playback {
     const row = playground.diagram(branch, index, index + 1);
     const message = isAtManualEnd || row[CODE] === Code.DELIVER ? (frame.next?.message ?? null) : null;
     this.beat = { message, progress: 0 };
-    // A fault needs no flight before it: it begins its beat nearly at once.
+    // A fault has no message to animate before it, so most of the flight part of its beat is skipped.
     this.#beatMs = message === null ? BEAT_MS * FLIGHT * 0.6 : 0;
     this.#beatApplied = false;
   }

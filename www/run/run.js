@@ -32,7 +32,7 @@ import { DONE, inSlices, replayed, reportCut } from "./slices.js";
 export class Run extends Simulation {
   /** The built-in scenario that is open, if it is one. @type {string | null} */
   scenarioId = null;
-  /** Its text, as its author wrote it. */
+  /** The text of the open built-in scenario, as its author wrote it. */
   scenarioText = "";
   /** True if the user has done or written something that no built-in scenario holds. */
   isModified = false;
@@ -47,11 +47,17 @@ export class Run extends Simulation {
   headline = null;
   /** While the closing card is open, the number of steps that were played. @type {number | null} */
   endedAfter = null;
-  /** The answer that shows this run, once that is known. @type {{question: string, address: string} | null} */
+  /**
+   * The answer page that features this run; null until one is known.
+   * @type {{question: string, address: string} | null}
+   */
   answer = null;
   /** How the run that was opened fails, if no card says so. @type {Failure | null} */
   failure = null;
-  /** The picture that the user has chosen. @type {"figure" | "circle" | "lanes" | "protocol"} */
+  /**
+   * The view that the user has chosen for the stage.
+   * @type {"figure" | "circle" | "lanes" | "protocol"}
+   */
   view = "figure";
   /** @type {RunEditor | null} */
   editor = null;
@@ -59,7 +65,11 @@ export class Run extends Simulation {
   #ticket = 0;
   /** The ticket of the run that is being opened. */
   #opening = -1;
-  /** Returns true if it asks the user for the outcome of a choice, and acts after that. @type {(action: Action) => boolean} */
+  /**
+   * A hook that is called with each action. It returns true if it first asks the user for the outcome of a choice, and
+   * then applies the action itself.
+   * @type {(action: Action) => boolean}
+   */
   #chooser = () => false;
 
   /** True if the protocol is user-defined. */
@@ -111,7 +121,7 @@ export class Run extends Simulation {
 
   readFrame() {
     const frame = super.readFrame();
-    // A lesson has its own words.
+    // A lesson shows its own text instead of the scenario's notes.
     if (this.page.lesson.revealedUntil !== Infinity) frame.note = null;
     return frame;
   }
@@ -144,7 +154,7 @@ export class Run extends Simulation {
       if (!(await this.#open(make, { ...options, link, plays: false }, () => this.openLink(link, options))))
         return false;
     } catch (error) {
-      // The editor shows the reader's question about the text.
+      // If the link's SQL cannot be read, the editor opens it and shows the parser's message.
       if (!isCoreError(error) || !error.sql || !page.openSql) throw error;
       await page.openSql(error.sql);
       return false;
@@ -226,7 +236,10 @@ export class Run extends Simulation {
     return true;
   }
 
-  /** Tells whoever is sent this run that it was changed, in its notes and its title. @param {Uint32Array} steps */
+  /**
+   * Marks the steps at which the user intervened, so that the notes and title of a shared run say that it was changed.
+   * @param {Uint32Array} steps
+   */
   setInterventions(steps) {
     this.playground.setInterventions(steps);
     this.about = this.playground.about();
@@ -261,7 +274,7 @@ export class Run extends Simulation {
     page.lesson.leave();
     if (this.about.openAt > 0 && playground.cursor().index === 0) playground.seek(0, this.about.openAt);
     page.playback.jump();
-    // The layout would ask for this part only after its own arrival.
+    // Fetched early, because the layout would request this module of the core only after its own code has loaded.
     if ([this.view, this.frame.figure.arrangement].includes("lanes")) fetchPart("lanes").catch(() => {});
     if (saves && !this.saveRecoveryPoint())
       fetchMore().then(
@@ -284,7 +297,10 @@ export class Run extends Simulation {
     this.isModified = isModified;
   }
 
-  /** Makes the run the user's own. @param {boolean} [isDirty] false if saving may wait */
+  /**
+   * Marks the run as modified by the user.
+   * @param {boolean} [isDirty] false if saving may wait
+   */
   markModified(isDirty = true) {
     this.isModified = true;
     this.isDirty = isDirty;
@@ -412,7 +428,7 @@ export class Run extends Simulation {
       this.recoveryLink = "";
       if (!isBuiltIn) this.recoveryLink = this.playground.link(true);
     } catch {
-      // The run is longer than a link holds; the text must do.
+      // The run is too long for a link, so only its text is kept.
     }
     return true;
   }

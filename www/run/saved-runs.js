@@ -18,7 +18,10 @@ import { recall, recallNames, remember } from "../lib/storage.js";
 const PREFIX = "work.";
 /** Drafts that people stored with earlier versions have this prefix, and are shared by all tabs. */
 const OLD_DRAFT = "text.";
-/** Opening another run must not cost the user the former. Beyond so many, only source code is kept. */
+/**
+ * The number of runs that are kept, so that opening another run does not lose the previous one. Older runs are kept
+ * only if they hold source code.
+ */
 const SAVED_MAX = 20;
 const SAVE_EVERY_MS = { playing: 4000, paused: 1200 };
 
@@ -47,7 +50,7 @@ function migrate() {
     try {
       for (const saved of [JSON.parse(kept)].flat()) remember(`${PREFIX}${saved.savedAt}`, JSON.stringify(saved));
     } catch {
-      // Nothing that could be opened.
+      // A list that cannot be parsed holds no run that could be opened, so it is dropped.
     }
   }
 }
@@ -65,7 +68,10 @@ export class SavedRuns {
   #unstored = new Map();
   #hasWarned = false;
   #timer = 0;
-  /** Null until its code has come. @type {import("./saved-timeline.js").SavedTimelines | null} */
+  /**
+   * The helper that saves branches and the undo stack; null until its code has been fetched.
+   * @type {import("./saved-timeline.js").SavedTimelines | null}
+   */
   #timelines = null;
 
   /** @param {import("./app.js").App} page */
@@ -75,7 +81,8 @@ export class SavedRuns {
     page.on("change", () => this.#saveSoon());
     page.on("closing", () => {
       this.save();
-      // The next run may take over the code that ran, but never a draft.
+      // The next run may inherit the source code that ran, but never a draft, so the user is told where the draft is
+      // saved.
       if (this.drafts.protocol !== undefined) this.offerLatest();
     });
     page.on("open", ({ isSame }) => {
@@ -143,10 +150,10 @@ export class SavedRuns {
     }
     page.run.setOrigin({ isModified: true });
     if (!isWhole) page.undo.restore(saved.deed);
-    // A part of a run must not replace the whole.
+    // A run whose replay was cut short must not overwrite the complete saved run.
     this.#setEntry(page.run.isCut ? { ...saved, savedAt: 0 } : saved);
     this.drafts = saved.drafts ?? {};
-    // Looking at it changes nothing.
+    // Merely opening a saved run must not save it again.
     this.#savedCursor = this.#cursor();
     page.emit("restored");
     page.playback.invite(false);
@@ -201,7 +208,7 @@ export class SavedRuns {
   #saveSoon() {
     const { run, playback } = this.page;
     const everyMs = SAVE_EVERY_MS[playback.playing ? "playing" : "paused"];
-    // Playing on cannot repeat an action of the user, so that is saved at once.
+    // Playback can reproduce automatic steps but not a user's action, so an action is saved at once.
     const waitMs = run.isDirty ? 0 : Math.max(0, this.#savedWallMs + everyMs - performance.now());
     if (waitMs > 0 && this.#timer) return;
     clearTimeout(this.#timer);
@@ -223,7 +230,7 @@ export class SavedRuns {
       saved.link === link &&
       JSON.stringify([saved.drafts, saved.timeline]) === JSON.stringify([drafts, timeline]);
     let { name } = this.#entry;
-    // If another tab has continued this entry, it is that tab's now. The same run keeps its name.
+    // If another tab has overwritten this entry, this tab takes a new name, unless an identical run is already saved.
     if (this.#read(name)[0]?.savedAt !== this.#entry.savedAt)
       name = this.list().find(isSame)?.name ?? `${PREFIX}${savedAt}.${Math.random()}`;
     const unnamed = { [page.language]: page.t("header.unnamed", { nodes: about.nodes }) };

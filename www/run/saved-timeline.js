@@ -53,7 +53,11 @@ function storable({ entries, restored }) {
   return { entries: kept, restored: lastLeftOut?.userAction ?? restored, isCut: from > 0 };
 }
 
-/** In place of the entries that were left out, the stack gets one that says so. @param {App} page @param {SavedUndo} saved @returns {UndoState} */
+/**
+ * Rebuilds an undo stack from its saved form. If older entries were left out, the bottom entry shows a notice that Undo
+ * ends there.
+ * @param {App} page @param {SavedUndo} saved @returns {UndoState}
+ */
 function revived(page, { entries, restored, isCut }) {
   const kept = entries.map(({ undo, ...entry }) => ({
     ...entry,
@@ -118,7 +122,10 @@ function contentsOf(text, timeline) {
 }
 
 export class SavedTimelines {
-  /** Reading a branch takes a seek, so each is read once for each length. @type {WeakMap<Playground, (Content & {length: number})[]>} */
+  /**
+   * A cache of the branches' contents. Reading a branch takes a seek, so it is read again only when its length changes.
+   * @type {WeakMap<Playground, (Content & {length: number})[]>}
+   */
   #read = new WeakMap();
   /** @type {{text: string, timeline?: SavedTimeline} | undefined} */
   #last;
@@ -159,7 +166,7 @@ export class SavedTimelines {
     const { branch, index, nowMs } = playground.cursor();
     const contents = this.#read.get(playground) ?? [];
     this.#read.set(playground, contents);
-    // The note that texts add at a user's first action must not become part of the run.
+    // The note that a scenario's text gets at the user's first action must not become part of the run.
     playground.setInterventions([]);
     for (const { id, length } of playground.branches()) {
       if (contents[id]?.length === length) continue;
@@ -175,7 +182,11 @@ export class SavedTimelines {
     return contents;
   }
 
-  /** Warns once, until there is room again. @param {boolean} isLeftOut whether a run was stored without its timeline */
+  /**
+   * Warns that a run was saved without its branches and undo stack. It warns again only after a complete save has
+   * succeeded.
+   * @param {boolean} isLeftOut whether a run was stored without its timeline
+   */
   report(isLeftOut) {
     if (isLeftOut && !this.#hasWarned) this.page.toast(this.page.t("saved.noRoom"), "bad");
     this.#hasWarned = isLeftOut;

@@ -1,4 +1,4 @@
-// Fetches the part of the core that describes steps, and its Chinese.
+// Fetches the module of the core that describes steps in sentences, and the Chinese translations of those sentences.
 
 import { fetchPart } from "../core/engine.js";
 import { addWords, fetchWords } from "../i18n/i18n.js";

@@ -18,7 +18,10 @@ export class Simulation {
   frame = /** @type {any} */ (null);
   /** @type {import("../core/types.js").Selection} */
   selection = null;
-  /** A playground that somebody else keeps when it is replaced. @type {Playground | null} */
+  /**
+   * A playground that other code still holds, and that is therefore not freed when it is replaced.
+   * @type {Playground | null}
+   */
   #retained = null;
 
   /** @param {P} page */
@@ -26,7 +29,7 @@ export class Simulation {
     this.page = page;
   }
 
-  /** True if no time passes by itself: each action has a beat of its own. */
+  /** True if the run is scheduled manually: time does not pass by itself, and playback shows one action at a time. */
   get byHand() {
     return this.about?.pace !== "by-time";
   }
@@ -51,7 +54,10 @@ export class Simulation {
     return dropped;
   }
 
-  /** The names of the protocol's ids, as a list. @param {string[]} ids */
+  /**
+   * The display names of some of the protocol's ids, joined into one text.
+   * @param {string[]} ids
+   */
   named(ids) {
     return ids.map((id) => plain(id, this.descriptor)).join(this.page.t("page.and"));
   }

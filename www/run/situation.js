@@ -1,4 +1,5 @@
-// The situation of a steady or stuck run. The core finds it by experiments, which get a part of each animation frame.
+// The “situation” of a steady or stuck run: a summary of its state for the caption. The core determines it by trial
+// runs, which get a part of each animation frame.
 
 import { callCoreAsync } from "../core/engine.js";
 import { isCoreError } from "../core/errors.js";
@@ -38,7 +39,9 @@ export class SituationWatch {
     return this.#situation;
   }
 
-  /** Lessons, narrated runs and recordings tell their own story. */
+  /**
+   * True if the situation should be computed. Lessons, narrated runs and recordings have their own captions instead.
+   */
   get #isWanted() {
     const { run, lesson, playback, undo } = this.page;
     if (run.playground === this.#unavailable || lesson.revealedUntil !== Infinity || run.editor || playback.loop)

@@ -1,4 +1,4 @@
-// Long replays, in slices between which the page answers, shows progress and offers to stop.
+// Runs long replays in time slices, between which the page handles input, shows progress and offers to stop.
 
 import { callCoreAsync } from "../core/engine.js";
 import { isCoreError, phraseOf } from "../core/errors.js";
@@ -8,10 +8,10 @@ import { yieldToBrowser } from "./page.js";
 /** @typedef {import("../i18n/phrase.js").Phrase} Phrase */
 /** @typedef {import("../core/types.js").Playground} Playground */
 
-/** The progress of work that is over, per mille. */
+/** The progress value of finished work. Progress is measured in thousandths. */
 export const DONE = 1000;
 const SLICE_MS = 20;
-/** Shorter work would only make the progress bar flicker. */
+/** The delay before the progress bar appears. For shorter work it would only flicker. */
 const QUIET_MS = 250;
 
 /**
@@ -41,7 +41,8 @@ export async function inSlices(page, piece, isObsolete) {
 }
 
 /**
- * Opens a run. If it is stopped or reaches a bound, it keeps its actions so far, and so its source.
+ * Opens a run by replaying its actions in time slices. If the user stops the replay or it reaches a bound, the run
+ * keeps the actions so far, so its source code is not lost.
  * @param {Page | null} page
  * @param {() => Playground} begin
  * @param {() => boolean} [isObsolete]

@@ -18,10 +18,17 @@ addWords(english, () => import("../locale/zh.caption.js"));
 /** Chinese punctuation includes its own space. @param {(string | undefined)[]} sentences */
 export const joinSentences = (sentences) => sentences.filter(Boolean).join(" ").replaceAll("。 ", "。");
 
-/** Sentences that differ only in numbers, nodes and clients have one pattern. @param {string} text */
+/**
+ * A sentence's pattern: its text without numbers, nodes and clients. Sentences that differ only in those share a
+ * pattern.
+ * @param {string} text
+ */
 const patternOf = (text) => text.replace(/n\d+( ?(,|and|[–，、和]) ?n\d+)*|\d+|\b[A-Z]\b/g, "#");
 
-/** Null at step 0, and if the core's part `sentence` could not be fetched. @param {Playground} playground @param {number} index */
+/**
+ * The core's sentence about a step. Null at step 0, and if the core's module `sentence` could not be fetched.
+ * @param {Playground} playground @param {number} index
+ */
 function sentenceAt(playground, index) {
   try {
     return playground.sentence(index);

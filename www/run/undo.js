@@ -14,7 +14,7 @@ import { replayed } from "./slices.js";
 const ENTRIES_MAX = 200;
 
 /**
- * The branches that lead to a step, each with the index up to which it does.
+ * The current branch and its ancestors, each with the index of its last step on the path to the current step.
  * @param {any} playground
  * @param {{branch: number, index: number, branches: number}} cursor
  * @returns {Map<number, number>}
@@ -122,7 +122,10 @@ export class UndoStack {
     return this.#entries.flatMap(({ userAction }) => userAction ?? []);
   }
 
-  /** Takes up the action that was saved with a run. @param {UserAction | null | undefined} userAction */
+  /**
+   * Restores the user's last action from a saved run.
+   * @param {UserAction | null | undefined} userAction
+   */
   restore(userAction) {
     this.#restored = userAction ? { ...userAction, branch: 0 } : null;
     this.page.changed();
@@ -154,7 +157,7 @@ export class UndoStack {
         playground.free();
         if (run.playground !== former) return;
       } catch {
-        // A run that no link holds, like a stopped replay, is treated like one with several branches.
+        // If the run does not fit in a link, or its replay is stopped, it is treated like a run with several branches.
       }
     }
     // Nothing was recorded after that step: the run continues from there on a new branch.

@@ -22,7 +22,7 @@ export function workloadChoices(app, about = app.run.about) {
 }
 
 /**
- * The meaning of the present choice.
+ * The description of the selected workload.
  * @param {RunPage} app
  * @param {string} id
  */

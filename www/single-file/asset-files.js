@@ -1,5 +1,5 @@
-// In the place of lib/files.js in the npm package: files by addresses that bundlers follow, scenarios by
-// protocol.
+// Replaces lib/files.js in the npm package. Files are referenced by URLs that bundlers can resolve, and scenarios are
+// grouped by protocol.
 
 import { failDownload } from "../lib/build.js";
 import { downloadModule, downloadText } from "../lib/download.js";

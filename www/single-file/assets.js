@@ -1,5 +1,5 @@
-// The addresses of modules and of tables of words by their paths, and of the scenarios by protocol.
-// xtask/npm-assets.mjs puts the package's in the place of this file.
+// The URLs of modules and translation tables by path, and of scenarios by protocol. This file is a placeholder:
+// xtask/npm-assets.mjs replaces it with the npm package's own lists.
 
 /** @type {Record<string, () => URL>} */
 export const MODULES = {};

@@ -1,8 +1,8 @@
-// In the place of lib/files.js where everything lies in one file: modules and texts are unpacked from it.
+// Replaces lib/files.js in the single-file build, where modules and texts are unpacked from the HTML file itself.
 
 import { lettersOf } from "./packed.js";
 
-/** All texts that a page may ask for, by their paths. */
+/** The name of the packed file that holds all the texts that a page may request, by their paths. */
 const TEXTS = "texts.json";
 
 /** @type {Map<string, Promise<WebAssembly.Module>>} */
@@ -26,7 +26,7 @@ export function compiled(path) {
 }
 
 /**
- * A text; null where there is none of that name.
+ * The content of a packed text file; null if there is none at that path.
  * @param {string} path
  */
 export async function textOf(path) {

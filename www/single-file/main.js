@@ -1,5 +1,5 @@
-// The playground as one file: its pages lie in it as templates, and which of them is seen the address says. Links
-// between them go by names of files that are none here.
+// The entry script of the single-file build. The site's pages are templates in the one HTML file, and the URL parameter
+// `view` selects one. Links between the pages name files that do not exist here, so they are redirected.
 
 const VIEW = "view";
 /** The main page has no name in the address. */
@@ -25,7 +25,7 @@ show(shown.template);
 document.addEventListener("click", follow);
 for (const name of /** @type {const} */ (["pushState", "replaceState"])) {
   const change = history[name].bind(history);
-  // A page's own address leaves out which view it is.
+  // The pages write URLs without the parameter `view`, so it is added here.
   history[name] = (state, unused, address) =>
     change(state, unused, address == null ? address : inView(address, shown.name));
 }

@@ -1,9 +1,9 @@
-// The files packed into the page: a part for each file, compressed and in letters, so that nothing is
-// fetched and nothing is read that is not asked for.
+// The files packed into the single HTML page. Each is stored separately, compressed and in base64, so that nothing is
+// fetched and only the files that are needed are decoded.
 
 /**
- * A file's bytes as gzip in base64; null where there is none of that name. Bundles that are a script and
- * no page bring another one of this function (xtask/packed.mjs).
+ * A packed file's bytes as gzip in base64; null if there is none at that path. Bundles that are a script rather than a
+ * page replace this function (xtask/packed.mjs).
  * @param {string} path
  * @returns {string | null}
  */

@@ -1,7 +1,10 @@
-// The texts of what works beside the page, and the styles that come later. xtask/packed.mjs puts what it has
-// bundled in the place of this file.
+// The source code of the workers and the text of the lazily loaded style sheets, for the single-file build. This file
+// is a placeholder: xtask/packed.mjs replaces it with the bundled texts.
 
 export const HISTORY_WORKER = "";
 export const SEARCH_WORKER = "";
-/** By the names of their files. @type {Record<string, string>} */
+/**
+ * The texts of the lazily loaded style sheets, by file name.
+ * @type {Record<string, string>}
+ */
 export const STYLES = {};

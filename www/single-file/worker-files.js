@@ -1,4 +1,4 @@
-// In the place of lib/files.js in a worker of a page that is one file: it asks the page for modules and texts.
+// Replaces lib/files.js in the workers of the single-file build: the worker requests modules and texts from the page.
 
 /** @type {Map<string, {resolve(content: any): void, reject(error: Error): void}>} */
 const waiting = new Map();

@@ -1,6 +1,6 @@
-// In the place of lib/workers.js where everything lies in one file. Pages that were opened from a disk may
-// start no worker from another file, and none that is a module; one whose text they have themselves, and that
-// is a classic script, they may. What it needs of the core they compile and hand over.
+// Replaces lib/workers.js in the single-file build. A page opened from disk may not start a worker from another file,
+// nor a module worker, so workers are classic scripts started from source text that the page holds. The page compiles
+// the modules of the core that a worker needs, and sends them to it.
 
 import { compiled, textOf } from "./files.js";
 import { HISTORY_WORKER, SEARCH_WORKER, STYLES } from "./texts.js";
@@ -12,14 +12,14 @@ function worker(text) {
   made.addEventListener("message", (event) => {
     const { wants } = event.data ?? {};
     if (typeof wants !== "string") return;
-    // None of the page's business.
+    // A request for a file is answered here, and must not reach the page's other listeners.
     event.stopImmediatePropagation();
     (wants.endsWith(".wasm") ? compiled(wants) : textOf(wants)).then(
       (content) => made.postMessage({ wants, content }),
       (error) => made.postMessage({ wants, why: String(error?.message ?? error) }),
     );
   });
-  // It has been read by the time that it speaks.
+  // By its first message the worker has loaded its script, so the blob URL can be released.
   made.addEventListener("message", () => URL.revokeObjectURL(address), { once: true });
   return made;
 }

@@ -6,7 +6,7 @@ import { easeInOut, easeOut, mix } from "../drawing/interpolation.js";
 /** @import { Flight } from "../drawing/flights.js" */
 
 const DURATION_MS = 420;
-/** More exits than this at once would only be noise. */
+/** The maximum number of messages that are animated leaving the stage at once. More would only be noise. */
 const EXITS_MAX = 60;
 /** A message with more progress has visibly arrived. */
 const ARRIVED = 0.93;

@@ -3,7 +3,7 @@
 import { SITE } from "../lib/root.js";
 
 /**
- * Empty in a single file that was built without a site's address.
+ * The URL of an answer's page. Empty in a single-file build that was made without a site's address.
  * @param {string} name of an answer, or `index` for their list
  * @param {string} language
  */

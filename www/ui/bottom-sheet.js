@@ -1,18 +1,20 @@
-// A panel on a narrow page is a sheet from below. It opens at half the height, so that the picture stays in sight;
-// its upper edge is tapped or dragged for nearly all of the height, and back, and dragged down it closes.
+// On a narrow page a panel is a bottom sheet. It opens at half height, so that the figure stays visible. Tapping or
+// dragging its upper edge switches between half and nearly full height, and dragging it far down closes it.
 
 import { h } from "../lib/dom.js";
 
-/** A finger that moves so far drags, and one that has moved so far means the other height. */
+/**
+ * The distances in pixels from which a pointer movement counts as a drag, and from which a drag switches the height.
+ */
 const DRAG_PX = 6,
   MEANT_PX = 44;
-/** Dragged down to this part of the page's height, it closes. */
+/** The sheet closes if it is dragged down to less than this fraction of the window's height. */
 const CLOSES_AT = 0.3;
-/** Nearly all of the page: what is open is still named above. */
+/** The height of the raised sheet: nearly the whole window, leaving the name of the open run visible above it. */
 const HIGH = "calc(100dvh - 92px)";
 
 /**
- * Makes a side a sheet, where the page is narrow.
+ * Makes the side panel behave as a bottom sheet when the page is narrow.
  * @param {HTMLElement} host
  * @param {() => void} close
  * @returns {{edge: HTMLButtonElement, lower(): void}} what stands above its head, and what takes it back to half
@@ -55,13 +57,13 @@ export function createSheet(host, close) {
     const height = from.height + moved;
     drop();
     if (!isDragged) return;
-    // A mouse clicks after that, a finger does not.
+    // A mouse sends a click after a drag and a finger does not, so the flag is cleared by a timer.
     setTimeout(() => (isDragged = false));
     if (height < CLOSES_AT * innerHeight) close();
     else if (Math.abs(moved) > MEANT_PX) raise(moved > 0);
   });
   host.addEventListener("pointercancel", drop);
-  // A drag is no press.
+  // The click that ends a drag must not press anything.
   host.addEventListener("click", (event) => isDragged && event.stopPropagation(), { capture: true });
   edge.addEventListener("click", () => raise(!isHigh()));
   return { edge, lower: () => raise(false) };

@@ -110,7 +110,7 @@ function rangeOf({ doc }, { line, column }) {
   // Columns count characters; an editor counts UTF-16 units.
   const before = [...text].slice(0, Math.max(0, column - 1)).join("").length;
   const [word] = /^(?:[\p{L}\p{N}_]+|\S|)/u.exec(text.slice(before)) ?? [""];
-  // A line that ends too early is wrong at its last character.
+  // If the problem is at the end of the line, the line's last character is marked.
   const start = from + (word ? before : Math.max(0, text.trimEnd().length - 1));
   return { from: start, to: Math.min(to, start + Math.max(1, word.length)), end: to };
 }

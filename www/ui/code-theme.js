@@ -17,7 +17,7 @@ const hanging = Object.fromEntries(
 export const THEME = EditorView.theme({
   ...hanging,
   "&": { height: "100%", color: "var(--ink)", backgroundColor: "var(--panel)", fontSize: "12.5px" },
-  // Its host has the ring, which the numbers of lines would cover here.
+  // The host element draws the focus ring, because here the line numbers would cover it.
   "&.cm-focused": { outline: "none" },
   ".cm-scroller": { fontFamily: MONO, lineHeight: "18px", overscrollBehavior: "contain" },
   ".cm-content": { caretColor: "var(--ink)", padding: "8px 0" },

@@ -7,7 +7,11 @@ import "./more-icons.js";
 /** @typedef {import("./html.js").Content} Content */
 /** @typedef {{value: string | number, words: string}} Choice */
 
-/** The element is kept between renders: replacing it under the pointer would lose a click. @type {(name: string, size?: number) => Content} */
+/**
+ * An icon for use in a template. Its element is kept between renders, because replacing it under the pointer would lose
+ * a click.
+ * @type {(name: string, size?: number) => Content}
+ */
 export const icon = (name, size) => guard([name, size], () => createIcon(name, size));
 
 /** @param {string} text @param {string | false} [hint] */
@@ -65,7 +69,10 @@ export const options = (choices, selected) =>
     ({ value, words }) => html`<option value=${value} .selected=${live(value === selected)}>${words}</option>`,
   );
 
-/** Choices that are shown as they are. @param {string[]} values */
+/**
+ * Turns values into options for a `<select>` whose labels are the values themselves.
+ * @param {string[]} values
+ */
 export const verbatim = (values) => values.map((value) => ({ value, words: value }));
 
 /** @param {Content[]} items @param {Content} separator */

@@ -1,5 +1,5 @@
-// The dialog for a run that cannot be opened, a lost connection or a panic of the core: what happened, and what the
-// user can do. Nothing else is opened silently.
+// The dialog for a run that cannot be opened, a lost connection or a panic of the core. It says what happened and what
+// the user can do; the page never silently opens another run instead.
 
 import { isCoreError, isLost, lostKeys, retry, whyOf } from "../core/errors.js";
 import { isOutdated } from "../lib/build.js";

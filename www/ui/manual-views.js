@@ -6,7 +6,10 @@ import { manualAddress, manualLink } from "./manual.js";
 
 /** @typedef {(page: import("./manual.js").Page, topic: import("./manual.js").Topic) => import("./html.js").Content} View */
 
-/** The link is kept between renders, and so keeps the focus. @type {View} */
+/**
+ * A link to the manual for use in a template. Its element is kept between renders, so it keeps the focus.
+ * @type {View}
+ */
 export const seeManual = (page, topic) => guard([page.language, topic], () => manualLink(page, topic));
 
 /** An icon for a header or a row of buttons. @type {View} */

@@ -10,7 +10,10 @@ import { MANUAL } from "../lib/root.js";
  *   | "page" | "programs" | "scenarios" | "sharing" | "sites" | "transactions" | "writing-protocols"} Topic
  */
 
-/** Null in a single file or a package that was built without a site's address. @param {Topic} topic */
+/**
+ * The URL of a page of the manual. Null in a single file or a package that was built without a site's address.
+ * @param {Topic} topic
+ */
 export const manualAddress = (topic) => MANUAL && `${MANUAL}${topic}.html`;
 
 /** A link to put after a message. @param {Page} page @param {Topic} topic */

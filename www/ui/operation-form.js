@@ -14,7 +14,7 @@ function setOptions(select, options) {
   return select;
 }
 
-/** Its fields are elements that it keeps, so what was typed stays when they are laid out anew. */
+/** The form of a client's request. It keeps its field elements, so typed text survives when they are laid out again. */
 export class OperationForm {
   #operation = h("select", { "data-first": true });
   /** The node to send to; empty for the client's own choice. */

@@ -4,7 +4,10 @@ import { fetchWords } from "../i18n/i18n.js";
 
 /** @template {Pick<typeof import("./popover.js"), "standIn" | "closePopover" | "popoverIsOpen">} Module */
 export class OverlayLoader {
-  /** Null until it has come. @type {Module | null} */
+  /**
+   * The loaded module of menus and forms; null until it has been fetched.
+   * @type {Module | null}
+   */
   module = null;
   /** @type {Promise<Module> | null} */
   #loading = null;

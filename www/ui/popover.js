@@ -19,13 +19,17 @@ import "./more-icons.js";
 let open = null;
 /** @type {HTMLElement | ShadowRoot} */
 let ground = document.body;
-/** Held while something is open. @type {import("../run/playback.js").Playback | null} */
+/**
+ * The playback that is paused while a popover is open.
+ * @type {import("../run/playback.js").Playback | null}
+ */
 let playback = null;
-/** True if a press beside what is open closes it: the click that follows is still to come. */
+/** True while a press outside the open popover is closing it. The click of that press is still to come. */
 let isPressed = false;
 
 /**
- * Puts what opens from now on into something else: styles, and the focus, end at the border of a shadow root.
+ * Sets the element or shadow root in which popovers open from now on. An embed needs this, because styles and focus do
+ * not cross the boundary of a shadow root.
  * @param {HTMLElement | ShadowRoot} other
  * @param {import("../run/playback.js").Playback} held paused meanwhile
  */
@@ -68,7 +72,7 @@ document.addEventListener(
     isPressed = true;
     open.close();
     isPressed = false;
-    // A click on the button that opened it closes it, and no more.
+    // A click on the button that opened the popover only closes it, and must not open it again.
     if (!opener?.contains(target)) return;
     const swallow = (/** @type {Event} */ click) => {
       click.stopPropagation();
@@ -90,8 +94,8 @@ function closeOnEscape(event) {
 }
 
 /**
- * Sends the form whose button was pressed, by hand or by Enter in a field. No form here goes to a server, and a
- * sandbox without `allow-forms` would take the press and say nothing.
+ * A click listener that submits the form whose button was pressed, directly or by Enter in a field. No form here goes
+ * to a server, and a sandbox without `allow-forms` would silently ignore a native submission.
  * @param {MouseEvent} event
  */
 export function submits(event) {
@@ -128,7 +132,7 @@ export function openPanel(anchor, { title, className = "", onclose }, content) {
   const close = () => {
     if (open?.panel !== panel) return;
     open = null;
-    // A click on what plays or pauses the run means the run as it is seen.
+    // Resuming waits for the click, so that a click on Play or Pause acts on the paused state that the user sees.
     if (isPressed) afterClick(() => resume?.());
     else resume?.();
     const hadFocus = panel.contains(activeBeside(panel)) || document.activeElement === document.body;
@@ -177,7 +181,10 @@ export function openMenu(anchor, { title, detail, onclose }, items) {
   return openPanel(anchor, { title, onclose }, [popTitle(title), detail, menu]);
 }
 
-/** The attributes of a menu's item, which stays focusable if there is a reason against it. @param {Pick<MenuRow, "reason" | "run">} row */
+/**
+ * The attributes of a menu item. An item with a `reason` is disabled, but stays focusable.
+ * @param {Pick<MenuRow, "reason" | "run">} row
+ */
 export function menuItem({ reason, run }) {
   const state = typeof reason === "string" ? { "aria-disabled": "true" } : { onclick: closing(run) };
   return { type: "button", role: "menuitem", tabindex: "-1", ...state };
@@ -219,7 +226,7 @@ export function moveFocus(event, list, selector) {
 }
 
 /**
- * Beside the anchor where there is room, else below or above it; always inside the window.
+ * Positions a popover beside its anchor if there is room, else below or above it, and always inside the window.
  * @param {HTMLElement} panel
  * @param {Anchor} anchor
  */
@@ -243,7 +250,7 @@ function standBeside(panel, anchor) {
 }
 
 /**
- * Below a button of the header or the bar.
+ * Positions a popover below a button of the header or the bar.
  * @param {HTMLElement} panel
  * @param {Element} button
  */

@@ -2,7 +2,7 @@
 
 /** @typedef {Partial<Record<typeof MARK_KINDS[number], number[]>>} Marks the steps that have each kind of mark */
 
-/** From front to back. */
+/** The kinds of mark, in stacking order from front to back. */
 const MARK_KINDS = /** @type {const} */ (["violation", "note", "fault"]);
 /** The track is divided into slots, and each slot shows at most one mark of a kind. */
 const MARK_SLOTS = 50;

@@ -41,7 +41,10 @@ export function outcomeOf({ state, isRandomised, reported }) {
   return words[reported?.conclusion?.verdict ?? "inconclusive"];
 }
 
-/** The same in a few words. @param {App} app @param {Search} search */
+/**
+ * A search's state or conclusion as a short label in the page's language.
+ * @param {App} app @param {Search} search
+ */
 export const stateWords = (app, search) => app.t(`explore.state.${outcomeOf(search)}`);
 
 /** The budget that the report is about, kind by kind. @param {App} app @param {Search} search */
@@ -75,7 +78,7 @@ export function reportView(app, search, goTo) {
   const chips = (/** @type {"tried" | "notTried"} */ name, /** @type {string[]} */ texts) =>
     texts.length > 0 &&
     html`<dt>${app.t(`report.${name}`)}</dt><dd class=${name}>${texts.map((text) => html`<span>${text}</span>`)}</dd>`;
-  // The sentences on the budget have the words of the command line, so chips take their place.
+  // The report's sentences about the budget use command-line terms, so they are left out and chips are shown instead.
   const ofBudget = report.budgetSentences.map(inEnglish);
   const said = (/** @type {typeof notTried} */ texts) =>
     texts.filter((text) => !ofBudget.includes(inEnglish(text))).map((text) => app.translated(text));

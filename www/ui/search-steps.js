@@ -65,7 +65,7 @@ function needWords(app, { reasons = [], lines }, place, before) {
 }
 
 /**
- * Heads the sentence of each step with the reason for that step, as long as the found run stays open.
+ * Shows the reason for each step as the heading of that step's caption, as long as the counterexample stays open.
  * @param {RunPage} app
  * @param {Counterexample} counterexample
  */

@@ -1,4 +1,5 @@
-// A click leaves the focus on its button, where Space would press that button again. The user means play or pause.
+// Makes Space play or pause after a click. A click leaves the focus on its button, where Space would otherwise press
+// that button again.
 
 const CONTROL = "button, a, summary, [type=checkbox], [type=radio]";
 

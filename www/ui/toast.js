@@ -1,4 +1,5 @@
-// Short messages at the edge of the page, spoken politely; all but offers go by themselves.
+// Toasts: short messages at the edge of the page, in a polite live region for screen readers. All except offers
+// disappear by themselves.
 
 import { fill, h, icon } from "../lib/dom.js";
 import { createProgress } from "./progress.js";

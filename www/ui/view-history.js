@@ -13,14 +13,20 @@ export const GALLERY = "gallery";
 export const WHY = "why";
 /** The views that an address names, by a parameter of the same name. A reload and Forward open them again. */
 const ADDRESSED = [GALLERY, WHY];
-/** A browser that has dropped the earlier entries does not answer a request to go back. */
+/**
+ * The longest wait for a history traversal. A browser that has dropped the earlier entries never answers a request to
+ * go back.
+ */
 const TRAVERSAL_MS_MAX = 2000;
 
 /** @returns {Marks} */
 const marks = () => history.state ?? {};
 /** @returns {Entry} */
 const presentEntry = () => ({ state: history.state, address: location.href });
-/** As written, since `URLSearchParams` would escape slashes. @param {{search: string}} address */
+/**
+ * A URL's query parameters, exactly as written. `URLSearchParams` is avoided because it would escape slashes.
+ * @param {{search: string}} address
+ */
 const parametersOf = ({ search }) => search.split(/[?&]/).filter(Boolean);
 /** @param {string} parameter */
 const nameOf = (parameter) => parameter.split("=")[0];
@@ -77,14 +83,20 @@ class ViewHistory {
     };
   }
 
-  /** As the browser's method, for the present run. @param {object | null} state @param {string} _ @param {string} address */
+  /**
+   * Like `history.replaceState`: updates the entry of the current run.
+   * @param {object | null} state @param {string} _ @param {string} address
+   */
   replaceState(state, _, address) {
     if (this.#next) this.#next = { state, address };
     else this.#entry = { state, address };
     if (!this.#traversal) this.#write("replaceState", viewsOfEntry());
   }
 
-  /** As the browser's method, for another run. @param {object | null} state @param {string} _ @param {string} address */
+  /**
+   * Like `history.pushState`: adds the entry of another run.
+   * @param {object | null} state @param {string} _ @param {string} address
+   */
   pushState(state, _, address) {
     this.#next = { state, address };
     this.#update();
@@ -159,7 +171,7 @@ class ViewHistory {
     if (!this.#isInGroup) {
       [this.#group, this.#entry, this.#next] = [marks().group, presentEntry(), null];
       this.#closeFrom(0);
-      // The address is opened first.
+      // The timer lets the page open the address before the entry's views are resumed.
       return void setTimeout(() => this.#resume());
     }
     if (isOwn) return this.#update();

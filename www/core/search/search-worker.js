@@ -1,5 +1,5 @@
-// One search in a worker of its own: advanced in slices, so that it can be paused between two of them,
-// and told of a few times a second. Bundled alone; the page starts it by its address.
+// The Web Worker that runs one state-space search. The search advances in time slices, so that it can be paused between
+// them, and reports progress a few times a second. The file is a separate bundle, which the page starts by its URL.
 // Surveys of many seeds, tables of failures or designs, and analyses of violations run here, too.
 
 import {
@@ -22,7 +22,7 @@ import { serve, yieldToCalls } from "../../lib/rpc.js";
 import { phrased } from "../phrased.js";
 import { addModuleBytes } from "../user-modules.js";
 
-/** The length of a slice: short enough that pausing feels like pausing. */
+/** The length of one time slice of the search: short enough that a pause takes effect without noticeable delay. */
 const SLICE_MS = 40;
 const TELL_EVERY_MS = 200;
 
@@ -38,11 +38,17 @@ const TELL_EVERY_MS = 200;
 /** @type {ReturnType<typeof start> | undefined} */
 let started;
 let paused = false;
-/** Goes on after a pause. */
+/** Resumes the search after a pause. */
 let goOn = () => {};
-/** Takes the words for what was found. @type {(caption: Caption) => void} */
+/**
+ * Resolves `captioned` with the caption that the page sends.
+ * @type {(caption: Caption) => void}
+ */
 let hear = () => {};
-/** Those words: the page knows them as soon as it has been told of a finding. @type {Promise<Caption>} */
+/**
+ * The caption (title and note) for the counterexample. The page sends it as soon as it learns that one was found.
+ * @type {Promise<Caption>}
+ */
 const captioned = new Promise((resolve) => (hear = resolve));
 
 const handlers = {
@@ -135,7 +141,7 @@ async function explore(job, makeRequest, onProgress) {
 }
 
 /**
- * The run to what was found, with its transcript and reasons where they can be had.
+ * The counterexample that the search found, with its transcript and the reasons for its steps if they can be computed.
  * @param {{counterexample(language: string, title: string, note: string): Counterexample | null}} explorer
  * @param {string} text the scenario that was searched
  * @returns {Promise<Counterexample | null>}
@@ -152,7 +158,10 @@ async function told(explorer, text) {
   return { ...counterexample, transcript, reasons, sentences };
 }
 
-/** The sentences of some steps of a scenario. @param {string} text @param {{at: number}[]} steps */
+/**
+ * The captions that describe the given steps of a scenario.
+ * @param {string} text @param {{at: number}[]} steps
+ */
 function sentencesAt(text, steps) {
   if (steps.length === 0) return [];
   /** @typedef {import("../../../crates/web/types/sentence.js").StepSentence} StepSentence */

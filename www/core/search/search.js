@@ -40,13 +40,16 @@ export class Search {
   found = null;
   /** True if a random choice had too many outcomes to try them all. */
   isRandomised = false;
-  /** Why it did not even begin. @type {import("../../i18n/phrase.js").Phrase} */
+  /**
+   * The reason why the search could not start; empty if it started.
+   * @type {import("../../i18n/phrase.js").Phrase}
+   */
   problem = "";
-  /** The most that all workers together have held. */
+  /** The peak memory use of all workers together. */
   memoryMostBytes = 0;
   /** The search time, without pauses, up to the last start. */
   #searchedMs = 0;
-  /** When it last began to. */
+  /** The time at which the search last started or resumed. */
   #sinceMs = performance.now();
 
   /**
@@ -74,7 +77,7 @@ export class Search {
     this.#fill();
   }
 
-  /** True if it can still go on. */
+  /** True if the search has not ended: it is running or paused. */
   get isOpen() {
     return this.state === "running" || this.state === "paused";
   }
@@ -100,7 +103,7 @@ export class Search {
     return this.#searchedMs + (this.state === "running" ? performance.now() - this.#sinceMs : 0);
   }
 
-  /** The certain progress, from 0 to 1: a budget may have fewer states than it may have at most. */
+  /** A lower bound on the progress, from 0 to 1. A budget level may finish before it reaches the limit on states. */
   get share() {
     const shares = this.levels.map(({ state, view, seed }) => {
       if (state !== "running") return state === "waiting" ? 0 : 1;
@@ -116,7 +119,7 @@ export class Search {
     const sum = (/** @type {(view: View) => number} */ of) => views.reduce((total, view) => total + of(view), 0);
     const running = this.levels.filter(({ worker }) => worker !== null);
     const distinct = sum((view) => view.distinct);
-    // Each lane does one budget after the other; that which has searched the longest tells for how long all have.
+    // Each worker slot (lane) searches one budget level after another, so the busiest slot gives the total time.
     /** @type {number[]} */
     const lanesMs = Array(WORKERS).fill(0);
     for (const level of this.levels) lanesMs[level.lane] += level.searchedMs;
@@ -146,12 +149,15 @@ export class Search {
     return done.filter((level) => !done.some((other) => other !== level && this.#covers(other, level)));
   }
 
-  /** What the found run assumes; without one, what the largest finished search did not check. */
+  /** The assumptions of the counterexample or, if none was found, what the largest finished search did not check. */
   get caveats() {
     return this.reported?.caveats ?? [];
   }
 
-  /** The level that speaks for all: the one that found a run, or else the largest that has finished. */
+  /**
+   * The budget level whose report represents the whole search: the one that found a counterexample, or else the largest
+   * that has finished.
+   */
   get reported() {
     return this.found ?? this.covered().at(-1) ?? this.levels.findLast(({ report }) => report);
   }
@@ -214,7 +220,11 @@ export class Search {
     this.onChange();
   }
 
-  /** An error in the core's words is about the request, so it holds for every budget. @param {unknown} error */
+  /**
+   * Ends the whole search with an error from the core. Such an error is about the request, so it holds for every
+   * budget.
+   * @param {unknown} error
+   */
   #refuse(error) {
     this.problem = phraseOf(error);
     for (const level of this.levels) this.#close(level, "stopped");
@@ -244,7 +254,11 @@ export class Search {
     this.#fill();
   }
 
-  /** A worker is gone: what it has told stays, and larger budgets would go the same way. @param {Level} level @param {string} why */
+  /**
+   * Handles the death of a worker. Its last report is kept, and waiting levels with larger budgets are given up,
+   * because they would fail in the same way.
+   * @param {Level} level @param {string} why
+   */
   #die(level, why) {
     level.why = why;
     this.#close(level, "died");

@@ -6,7 +6,7 @@
  *   state: {index: number, length: number, playing: boolean} | null}} Player
  */
 
-/** Its address is the same on every host. */
+/** The URL of the embed element's script, which is at the same relative path on every host. */
 const ELEMENT = new URL("../pkg/embed/element.js", document.baseURI).href;
 /** The last caption stays this long before the figure returns to its decisive step. */
 const ENDING_DELAY_MS = 1500;

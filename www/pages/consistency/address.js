@@ -6,7 +6,7 @@ import { pageAddress } from "../../lib/root.js";
 
 /** @typedef {import("../../features/bands/page.js").FigurePage} FigurePage */
 
-/** Browsers limit how often a page may change its address, and a drag edits at every frame. */
+/** The minimum interval between URL updates. Browsers limit their rate, and a drag edits the script at every frame. */
 const SETTLES_MS = 250;
 
 /** The link to the script as it is now. @param {FigurePage} page */
@@ -21,7 +21,7 @@ export function followEdits(page) {
     history.replaceState(null, "", location.pathname + addressOf(isFirst ? "" : script, pageSettings()));
   };
   page.on("edit", () => (timer ||= window.setTimeout(write, SETTLES_MS)));
-  // A link that is followed at once must find the script on the way back.
+  // A click may leave the page, so a pending URL update is written now. Back then returns to the edited script.
   document.addEventListener("click", () => timer && (window.clearTimeout(timer), write()), { capture: true });
   window.addEventListener("hashchange", () => (window.clearTimeout(timer), (timer = 0)));
 }

@@ -32,7 +32,7 @@ export async function boot(page, ownParts) {
     panic: (message) => notice(page.t("error.panic"), h("p", null, page.t("bands.panicWhat")), message),
   });
   const isComparison = page.kind === "compare";
-  // English stands in if they cannot be fetched.
+  // English is the fallback if the translations cannot be fetched.
   const words = Promise.all([fetchWords(page.language), isComparison && attachTranslator(page, page)])
     .catch(() => {})
     .then(() => applyLanguage(page.language));

@@ -1,4 +1,4 @@
-// Compare, as compare.html loads it.
+// The entry script of compare.html, the Compare page.
 
 import { menuButton } from "../../features/bands/bar.js";
 import { ComparisonPage } from "../../features/bands/compare/comparison.js";

@@ -1,4 +1,4 @@
-// The header: the ways to the playground and the course, sharing, language and theme.
+// The header of the bands pages: links to the playground and the course, sharing, language and theme.
 
 import { nameOf, referenceIn } from "../../core/user-modules.js";
 import { elementMarkup, frameMarkup, learnSandbox } from "../../features/share/markup.js";

@@ -17,7 +17,10 @@ export function openBranchMenu(app, button) {
   standBelow(openMenu(anchorOf(button), { title: app.t("timeline.branches") }, rows), button);
 }
 
-/** Once is enough: from then on the bar has a button for the branches. @param {import("../../run/app.js").App} app */
+/**
+ * Shows a toast when an action first creates a branch. Once is enough: from then on the bar has a button for branches.
+ * @param {import("../../run/app.js").App} app
+ */
 export function announceFirstBranch(app) {
   const off = app.on("act", (before) => {
     const { branches, branch } = app.run.frame.cursor;

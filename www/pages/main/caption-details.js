@@ -1,5 +1,5 @@
-// What the main page loads with its sentences: the caption's marked clause, rule chip and heading, the meters above the
-// caption, the screen reader's log, and the scrubber's marks.
+// The parts of the main page that load together with the step captions: the caption's highlighted clause, rule chip and
+// heading, the meters above the caption, the screen reader's log, and the scrubber's marks.
 
 import { fill, h } from "../../lib/dom.js";
 import { addStyles } from "../../lib/workers.js";

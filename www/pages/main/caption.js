@@ -30,7 +30,7 @@ export function createCaption(host, app, loadDetails) {
     caption.className = `sentence-words ${content.mood ?? ""}`;
     fit();
   };
-  // The figure comes first.
+  // On the landing run the figure has priority, so the code for step captions is not loaded at the first layout.
   const isLanding = () => app.run.scenarioId === DEFAULT_SCENARIO;
   app.on("layout", () => isLanding() || app.caption.load());
   app.on("open", () => document.getElementById("stage")?.classList.toggle("is-landing", isLanding()));

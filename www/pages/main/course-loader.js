@@ -6,7 +6,7 @@ import { fetchWords } from "../../i18n/i18n.js";
 /** @typedef {import("../../run/app.js").App} App */
 
 /**
- * The course and its chapters; where they cannot be had, that is said.
+ * Loads the course module and its chapters. Throws an error for the user if they cannot be fetched.
  * @param {App} app
  */
 async function course(app) {
@@ -16,7 +16,7 @@ async function course(app) {
     await Promise.all([module.chapters(), fetchWords(app.language).catch(() => {})]);
     return module;
   } catch (error) {
-    // The page tells of a lost connection, and asks again.
+    // These errors pass unchanged, so that the page can report a lost connection and offer to retry.
     if (isCoreError(error) || isLost(error)) throw error;
     throw { kind: "link", code: "not-fetched", message: app.t("page.notFetched", { why: whyOf(app, error) }) };
   }

@@ -1,8 +1,8 @@
-// Notices when a narrated built-in run has played to its end, and fetches the code that shows its point.
+// Notices when a narrated built-in run has played to its end, and fetches the code for the card with its conclusion.
 
 /** @param {HTMLElement} violationCard @param {import("../../run/app.js").App} app */
 export function watchEndings(violationCard, app) {
-  /** The steps of the run as its author wrote it. A timed run gets more while it plays. */
+  /** The number of steps in the run as its author wrote it. A timed run gains more while it plays. */
   let length = 0;
   let hasGoals = false;
   /** @type {Promise<import("../../features/ending/ending.js").Ending> | undefined} */

@@ -43,7 +43,7 @@ export function errorNotices(app) {
           link = recovered.link(true);
         }
       } catch (again) {
-        // It panics again on the way: the recovery point must do.
+        // Replaying the run panicked again, so the saved recovery point is used instead.
         console.error(again);
       }
       return {

@@ -1,4 +1,4 @@
-// The header: the gallery, the course, the share panel, and what is asked for rarely behind one button.
+// The main page's header: the gallery, the course, the share panel, and an overflow menu of rarely used commands.
 
 import { fill, h, icon } from "../../lib/dom.js";
 

@@ -6,7 +6,10 @@ import { licences } from "./licences.js";
 
 /** @import { Key } from "../../locale/keys.js" */
 
-/** The rows, in order: keys, then the words' key. @type {[string, Key][]} */
+/**
+ * The rows of the help, in order: the keyboard keys, and the catalogue key of their description.
+ * @type {[string, Key][]}
+ */
 const KEYS = [
   ["Space", "help.play"],
   ["← →", "help.step"],

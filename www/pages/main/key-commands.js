@@ -4,7 +4,7 @@ import { inboxes, takeItem } from "../../stage/input/inbox.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 
-/** The delay of a held-up message. */
+/** The time by which the command “delay” postpones a message. */
 const DELAY_MS = 50;
 
 /**
@@ -33,7 +33,7 @@ export function nextBranch(app) {
 }
 
 /**
- * Opens the form of the client that can ask: the selected one, else the first that waits for nothing.
+ * Opens the request form of the selected client, or else of the first client without a pending request.
  * @param {App} app
  * @param {import("../../stage/input/controls.js").StageControls} controls
  */

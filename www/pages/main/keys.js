@@ -14,7 +14,7 @@ const INBOX_KEYS = { d: "deliver", x: "drop", u: "duplicate", l: "delay", t: "ti
 export function createKeys(app, controls, overlays, helpButton) {
   document.addEventListener("keydown", (event) => {
     if (event.defaultPrevented || event.altKey || !app.run.playground || overlays.isOpen || ownsKeys(event)) return;
-    // The run waits behind a history.
+    // The run is inert while the history checker covers it.
     if (document.querySelector("#main[inert]")) return;
     if (event.ctrlKey || event.metaKey) {
       if (event.key !== "z") return;

@@ -1,11 +1,11 @@
-// What follows the landing run's election: its moves and goals, and, for whoever has crashed a node and has seen who leads
-// afterwards, the lesson that explains the rest.
+// What the page offers after the landing run's election: the run's moves and goals and, once the user has crashed a
+// node and seen who leads afterwards, the lesson on elections.
 
 import { openLesson } from "./course-loader.js";
 import { DEFAULT_SCENARIO } from "./url.js";
 
 const LESSON = "election";
-/** The shape of a leader: the name of its role depends on the language. */
+/** The shape in which a leader is drawn. It identifies the leader, because the role's name depends on the language. */
 const LEADER = "double";
 
 /** @param {import("../../run/app.js").App} app */

@@ -1,5 +1,5 @@
-// Measurements over the whole cluster, as small bars below the sentence: in sight where the protocol has any,
-// unless its figure is on the stage and counts for itself.
+// Shows measurements of the whole cluster as small bars next to the caption. They are visible if the protocol has any,
+// unless the figure on the stage already shows its own counts.
 
 import { h } from "../../lib/dom.js";
 import { PLAYING_INTERVAL_MS, throttle } from "../../lib/throttle.js";
@@ -8,7 +8,8 @@ import { partOf } from "../../drawing/layouts/context.js";
 /** @typedef {import("../../core/types.js").Meter} Meter */
 
 /**
- * A meter that is named by a sentence is a goal. It is news only while it is false, and then must say so.
+ * True if a meter is a goal: it is true or false, and its name is a sentence. A goal is shown only while it is false,
+ * and its row must then say that it is.
  * @param {Meter} meter
  */
 const isGoal = ({ name, of }) => of === 1 && /[.。]$/.test(name);
@@ -20,7 +21,7 @@ const isGoal = ({ name, of }) => of === 1 && /[.。]$/.test(name);
 export function createMeters(host, app) {
   const list = h("div", { class: "meters", role: "group", hidden: true });
   host.append(list);
-  // Only a new picture, another view or another language, is worth asking the core.
+  // The core is queried again only after a new frame, or a change of view or language.
   let [isNew, view] = [true, app.run.view];
   const update = () => {
     // The texts of the meters load with the caption.
@@ -45,7 +46,7 @@ export function createMeters(host, app) {
 }
 
 /**
- * A core that went down measures nothing any more; that it did is said elsewhere.
+ * The meters to show at the current step. Null if there is no run or the core has failed, which is reported elsewhere.
  * @param {import("../../run/app.js").App} app
  * @returns {Meter[] | null}
  */

@@ -1,8 +1,12 @@
-// The command that has the site's service worker (xtask/src/dist/sw.js) fetch all that has not been used yet.
+// The menu command that tells the site's service worker (xtask/src/dist/sw.js) to cache all remaining files for offline
+// use.
 
 import { siteVersion } from "../../lib/build.js";
 
-/** The menu's row, where there is such a worker. @param {import("../../run/app.js").App} app */
+/**
+ * The menu row of the command that saves an offline copy; an empty list if the page has no service worker.
+ * @param {import("../../run/app.js").App} app
+ */
 export function offlineRows(app) {
   const worker = siteVersion() && serviceWorker();
   if (!worker) return [];
@@ -22,7 +26,7 @@ function serviceWorker() {
   try {
     return navigator.serviceWorker?.controller;
   } catch {
-    // A sandbox has none.
+    // In a sandboxed frame, accessing the service worker throws.
     return null;
   }
 }

@@ -21,7 +21,7 @@ const DRAFT_CHARS_MAX = 1 << 18;
 const TEXT_KINDS = new Set(["scenario", "source", "script", "task", "run", "document", "history"]);
 const OWN_PROTOCOL = "protocol written\n";
 
-/** Counts the files: one that is read slowly must not replace a later one. */
+/** The number of files opened so far. It keeps a file that is read slowly from replacing one that was opened later. */
 let opened = 0;
 
 /** @param {App} app @param {File | FileSystemDirectoryEntry} dropped */
@@ -140,7 +140,7 @@ async function openRun(app, name, text) {
   return false;
 }
 
-/** False for the playground as one file. */
+/** True if the site's other pages are available beside this one. False in the single-file build of the playground. */
 const hasOtherPages = () => SITE?.origin === location.origin;
 
 /** @param {App} app @param {File} file */

@@ -117,14 +117,14 @@ function viewName(app, view) {
 }
 
 /**
- * A link, which can be opened beside the page, too.
+ * The menu row for Compare. It is a real link, so that it can also be opened in a new tab.
  * @param {App} app
  */
 function compareRow(app) {
   const onclick = (/** @type {MouseEvent} */ event) => {
     setTimeout(closePopover);
     if (isMoreThere()) return;
-    // The address does not hold the run yet.
+    // The link does not contain the run yet, because the module that encodes runs has not been fetched.
     event.preventDefault();
     const target = event.ctrlKey || event.metaKey || event.shiftKey ? "_blank" : "_self";
     fetchMore().then(

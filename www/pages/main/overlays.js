@@ -1,4 +1,4 @@
-// Everything on the main page that opens on request. It is loaded at the first sign of the user.
+// The menus, forms and panels of the main page, which open on request. This file is loaded at the first user input.
 
 import { announceFirstBranch } from "./branch-menu.js";
 import { createDesignsButton } from "./designs-button.js";
@@ -15,10 +15,13 @@ import { createSourceButtons } from "./source-buttons.js";
 
 /** @typedef {import("../../ui/overlay-loader.js").OverlayLoader<typeof import("./overlays.js")>} Overlays */
 
-// The forms of panels and lessons, too, in a page that a sandboxed frame has opened.
+// This lets the forms of panels and lessons be submitted even in a page that was opened from a sandboxed frame.
 document.addEventListener("click", submits);
 
-/** Called before anything opens. @param {import("../../run/app.js").App} app */
+/**
+ * Sets up the overlays' listeners and style sheet. It is called before any overlay opens.
+ * @param {import("../../run/app.js").App} app
+ */
 export async function prepare(app) {
   offerPlayAfterElection(app);
   offerLessonAfterCrash(app);
@@ -29,14 +32,15 @@ export async function prepare(app) {
     app.run.markModified();
     app.changed();
   }
-  // The bar needs the sentences to name the next step.
+  // The bar needs the code for step captions to name the next step.
   void app.caption.load();
-  // What was said of a run goes with it, but for a warning or a button: they may be about the work that is left.
+  // Toasts about a run are removed with it. Warnings and notices with a button stay, because they may concern the
+  // user's work in the run that is being closed.
   app.on("closing", () => {
     for (const toast of document.querySelectorAll(".toast:is(.offer, .info:not(:has(.edge)))")) toast.remove();
   });
   await addStyles("pages/main/overlays.css");
-  // The run waits behind a history.
+  // The run is inert while the history checker covers it.
   const hasRun = () => !app.isEmpty && !document.querySelector("#main[inert]");
   toggleOnSpaceAfterClick(document, (control) => hasRun() && toggleFrom(control, app.playback));
   app.on("file", (file) => void openFile(app, file));

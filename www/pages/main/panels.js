@@ -1,4 +1,4 @@
-// The panels that are not seen at first: fetched together with their words, when the first of them is.
+// The lazily loaded panels. They are fetched together with their messages when the first of them is opened.
 
 import { addWords } from "../../i18n/i18n.js";
 import { create as consistency } from "../../features/history/history.js";

@@ -3,7 +3,10 @@
 import { h } from "../../lib/dom.js";
 import { viewHistory } from "../../ui/view-history.js";
 
-/** Ends it; null while it is off. @type {(() => void) | null} */
+/**
+ * The function that ends presentation mode; null while the mode is off.
+ * @type {(() => void) | null}
+ */
 let end = null;
 
 /** @param {import("../../run/app.js").App} app */

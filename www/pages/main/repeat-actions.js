@@ -1,4 +1,5 @@
-// Repeats, after a reload, the actions that the former build could not save: its code for links had left the server.
+// After a reload, reapplies the actions that the previous build could not save, because its code for making links was
+// no longer on the server.
 
 import { callCoreAsync } from "../../core/engine.js";
 

@@ -1,7 +1,7 @@
-// The panel that opens beside the stage: one panel at a time, fetched with all that opens.
+// The side panel beside the stage. It shows one panel at a time, and its code is fetched with the overlays.
 
 /**
- * Lets panels be shown by name, and closed by none.
+ * Handles requests to show a panel by its id. An empty id closes the side panel.
  * @param {HTMLElement} host
  * @param {import("../../run/app.js").App} app
  * @param {import("./overlays.js").Overlays} overlays
@@ -20,7 +20,7 @@ export function prepareSide(host, app, overlays) {
     overlays.load().then(
       ({ Tabs }) => {
         tabs ??= new Tabs(host, app);
-        // Only the last that was asked for opens.
+        // If several panels were requested while the code was loading, only the last one opens.
         if (wanted === latest) tabs.show(wanted.id, wanted.request);
       },
       (error) => app.reportNotFetched(error),

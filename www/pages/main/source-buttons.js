@@ -14,7 +14,8 @@ export function createSourceButtons(app) {
       sourceButton(app, "code", "steps", "code.open"),
       sourceButton(app, "script", "command", "sql.edit"),
     );
-  // A story starts at its beginning. Any other run of SQL is the user's own, and its text belongs beside it.
+  // A narrated run has notes and opens at its first step. Any other SQL run is the user's own, so its script is shown
+  // beside it.
   const showSql = () => {
     const { frame, playground, about } = app.run;
     if (!frame?.figure.hasSessions || isNarrow() || app.panels.current) return;

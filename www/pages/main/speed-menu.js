@@ -1,4 +1,4 @@
-// The speed of a run, and whether things happen by themselves: one menu beside the step button.
+// The menu beside the step button that sets the playback speed and the scheduling mode (manual or automatic).
 
 import { SPEEDS } from "../../run/run-playback.js";
 import { html, nodesOf } from "../../ui/html.js";

@@ -16,7 +16,10 @@ import { TABS } from "./tab-list.js";
 /** @import { Panel, TabModule } from "./tab-list.js" */
 /** @typedef {TabModule & {panel?: Panel, state?: "requested" | "failed", request?: PanelRequest}} Entry */
 
-/** The panels with verdicts. Those of the last code that ran would pass for the editor's. */
+/**
+ * The panels that show verdicts. Their verdicts on the last code that ran could be mistaken for verdicts on the code in
+ * the editor.
+ */
 const WITH_VERDICTS = ["designs", "checks", "consistency", "explore"];
 /** For this long the touch that opened a panel could still press something in it. */
 const ARRIVES_MS = 350;
@@ -26,7 +29,10 @@ export class Tabs {
   #entries = TABS.map((tab) => ({ ...tab }));
   /** @type {Entry | undefined} */
   #current;
-  /** The tabs beside the current one, and itself. @type {Entry[]} */
+  /**
+   * The tabs in the tab bar: the current one and the others of its group.
+   * @type {Entry[]}
+   */
   #visible = [];
   #leaveHistory = () => {};
   #sheet;
@@ -40,7 +46,8 @@ export class Tabs {
     const intervalMs = () => (app.playback.playing ? PLAYING_INTERVAL_MS : 0);
     app.on("change", throttle(update, intervalMs));
     app.on(["selection", "restored"], update);
-    // It was opened for a node of the former run. The other panels open runs themselves, and go on with them.
+    // The inspector was opened for a node of the previous run, so it closes. Other panels open runs themselves, and
+    // stay.
     app.on("open", ({ isSame, replaces }) => !isSame && !replaces && this.#current?.id === "inspector" && this.#hide());
     app.on("language", () => this.#draw());
     this.#draw();
@@ -50,7 +57,10 @@ export class Tabs {
     });
   }
 
-  /** Shows a panel by name; none closes the side. @param {string} id @param {PanelRequest} [request] */
+  /**
+   * Shows a panel by its id. An empty id closes the side panel.
+   * @param {string} id @param {PanelRequest} [request]
+   */
   show(id, request) {
     const entry = this.#entries.find((one) => one.id === id);
     if (!entry) return this.#hide();
@@ -70,7 +80,7 @@ export class Tabs {
   #open() {
     const { host } = this;
     host.hidden = false;
-    // A sheet hides the bar and may fill the screen. A panel beside the stage hides nothing.
+    // On a narrow screen the panel hides the bar and may fill the screen, so it gets an entry in the browser's history.
     if (isNarrow()) this.#leaveHistory = viewHistory(this.app).enter("panel", () => this.#hide());
     host.classList.add("arriving");
     window.setTimeout(() => host.classList.remove("arriving"), ARRIVES_MS);

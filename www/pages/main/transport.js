@@ -6,9 +6,12 @@ import { fill, h, icon } from "../../lib/dom.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 
-/** While it plays, what happens next is told this often at most. */
+/** The minimum interval, during playback, between updates of the text that names the next step. */
 const TOLD_EVERY_MS = 200;
-/** The words for each pace. @type {Record<string, Key>} */
+/**
+ * The catalogue key of each scheduling mode's label.
+ * @type {Record<string, Key>}
+ */
 const PACE_KEYS = { "by-hand": "bar.byHand", "at-random": "bar.atRandom" };
 
 /**

@@ -42,7 +42,7 @@ async function openFromAddress(app, overlays) {
   /** @type {State} */
   const { work, plays } = history.state ?? {};
   const resumes = plays && !prefersReducedMotion();
-  // A link must not cost the user the run that they had.
+  // Opening a link replaces the user's last run, so the page offers to restore that run.
   if (location.hash.startsWith("#v") && !work) savedRuns.offerLatest();
   // A saved run may hold more than its link.
   const saved = work ? savedRuns.list().find(({ name }) => name === work) : undefined;
@@ -118,7 +118,10 @@ export function followAddress(app, overlays, onError, hasShownGallery) {
   /** The number of addresses that are being opened. */
   let navigations = 0;
   let timer = 0;
-  /** True if the present entry names the original of a reduced run. It stays in the history when Why is left. */
+  /**
+   * True if the current history entry names the original of a reduced run. That entry is kept when the user leaves the
+   * Why view (the analysis of a violation).
+   */
   let isOriginal = false;
   let showsPreview = false;
 
@@ -149,7 +152,7 @@ export function followAddress(app, overlays, onError, hasShownGallery) {
   const showGallery = () => overlays.open((all) => all.gallery(app, null, onError));
   app.on("gallery", showGallery);
   app.on("address", () => (known = location.href));
-  // The run that is left keeps its last step.
+  // Records the current step in the history entry of the run that is being closed.
   app.on("closing", () => navigations || write());
   app.on("open", ({ isSame, replaces, isPreview = false }) => {
     const isOther = !isSame && !panels.why?.isSwitching;
@@ -157,10 +160,13 @@ export function followAddress(app, overlays, onError, hasShownGallery) {
     // An address that was navigated to is right already.
     if (!navigations) write(isOther && !replaces);
   });
-  // A reload must find this tab's entry, also right after it has parted from another tab's.
+  // A reload must find this tab's saved run, even right after it was given a name different from another tab's.
   app.on("saved", () => app.savedRuns.name && app.savedRuns.name !== history.state?.work && write());
   app.on(["change", "play", "saved"], writeSoon);
-  /** By their place on the undo stack. @type {import("./repeat-actions.js").UnsavedAction[]} */
+  /**
+   * The user's actions, indexed by their position on the undo stack, for a reload that cannot save them as a link.
+   * @type {import("./repeat-actions.js").UnsavedAction[]}
+   */
   const actions = [];
   app.on("act", ({ index: from }) => {
     const { last, count } = app.undo;
@@ -172,7 +178,8 @@ export function followAddress(app, overlays, onError, hasShownGallery) {
   app.on("reloading", () => {
     app.savedRuns.save();
     write();
-    // Still dirty: the code that makes links has left the server.
+    // If the run is still unsaved, the code that makes links is no longer on the server, so the actions are stored
+    // instead.
     if (run.isDirty) history.replaceState({ unsaved: { actions: actions.flat(), index: run.frame.cursor.index } }, "");
   });
 
@@ -197,7 +204,7 @@ export function followAddress(app, overlays, onError, hasShownGallery) {
     hasShownGallery = false;
     const property = new URLSearchParams(location.search).get("why");
     if (property !== null) overlays.open(() => app.emit("why", { property }));
-    // The link of a task is about its source.
+    // A link to a programming task opens with the protocol's source code shown.
     const showTask = () => taskMarks(run.playground.program() ?? "").isTask && app.panels.show("protocol");
     if (run.frame?.figure.hasSource && !run.scenarioId) fetchMore().then(showTask, () => {});
   };

@@ -7,7 +7,7 @@
  */
 export function watchViolations(host, app, overlays) {
   const off = app.on("change", () => {
-    // Also after its step: the button for Why comes with the card.
+    // Violations at earlier steps count too, because the Why button is loaded with the card.
     const violated = app.run.frame.checks.flatMap(({ id, violated }) => (violated ? [id] : []));
     if (violated.length === 0 || app.playback.playing) return;
     off();
@@ -17,7 +17,7 @@ export function watchViolations(host, app, overlays) {
       .then(
         ({ ViolationCard }) => new ViolationCard(host, app),
         () => {
-          // The violation is reported even so.
+          // The card could not be fetched, so a toast reports the violation.
           app.toast(app.t("toast.violated", { what: app.run.named(violated) }), "bad");
           watchViolations(host, app, overlays);
         },

@@ -7,7 +7,7 @@ import { saveMermaid, saveText } from "./recorded-files.js";
 
 /** @typedef {import("./run.js").OwnRun} OwnRun */
 
-/** Paces of the host's clock. */
+/** The default speed of the host's clock relative to real time, followed by the speeds that the user can choose. */
 const USUAL_PACE = 0.04;
 const PACES = [0, 0.01, USUAL_PACE, 0.2, 1];
 
@@ -24,7 +24,7 @@ export function createBar(host, run) {
     show();
   }
 
-  /** The button goes with the run, so the focus moves to where the verdict appears. */
+  /** Ends the run. The End button then disappears, so the focus is moved to where the verdict will appear. */
   function end() {
     const told = /** @type {HTMLElement} */ (document.getElementById("told"));
     told.tabIndex = -1;

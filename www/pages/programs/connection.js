@@ -1,4 +1,5 @@
-// The way to the command that runs the programs: what happens comes as lines, and orders go back.
+// The connection to the command-line process that runs the user's programs. It streams events to the page, one per
+// line, and takes control commands from the page.
 
 /** @typedef {{do: string, text?: string, msg?: number, body?: unknown, times?: number, events?: number}} Order */
 
@@ -26,7 +27,7 @@ export class Connection {
   }
 
   /**
-   * Asks for something to be done.
+   * Sends a control command to the process that runs the programs.
    * @param {Order} order
    * @returns {Promise<string | null>} why it was not, in the command's words
    */

@@ -8,7 +8,7 @@ import { inShort, outcome } from "./run.js";
 
 /** @import { Details } from "./details.js" */
 
-/** The messages that are listed; the picture has the others. */
+/** The maximum number of messages in the list. The others are shown only in the figure. */
 const LISTED_MAX = 12;
 
 /** @param {Details} details */
@@ -169,7 +169,10 @@ function requestForm(details, name) {
     </form>`;
 }
 
-/** A value as somebody wrote it: JSON where it is some, and else a text. @param {string} text */
+/**
+ * Parses a value that the user typed: as JSON if it is valid JSON, and otherwise as a string.
+ * @param {string} text
+ */
 function valueOf(text) {
   try {
     return parseExactly(text);

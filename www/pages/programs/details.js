@@ -56,7 +56,10 @@ export class Details {
   }
 }
 
-/** What the stage marks. @param {OwnRun} run @param {Chosen} chosen @returns {OwnRun["selection"]} */
+/**
+ * Converts the item that is chosen in the details to the selection that the stage highlights.
+ * @param {OwnRun} run @param {Chosen} chosen @returns {OwnRun["selection"]}
+ */
 function selectionOf({ recording }, chosen) {
   if (chosen?.type === "node") return { type: "node", node: recording.nodes.indexOf(chosen.name) };
   if (chosen?.type === "client")

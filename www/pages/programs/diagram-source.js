@@ -67,7 +67,10 @@ class Steps {
     return this;
   }
 
-  /** The number of steps among the first events. @param {number} count of events */
+  /**
+   * The number of diagram steps among the first `count` events.
+   * @param {number} count of events
+   */
   within(count) {
     let [low, high] = [0, this.events.length];
     while (low < high) {
@@ -137,8 +140,8 @@ class Steps {
 const known = new WeakMap();
 
 /**
- * The steps of a recording's events so far. Whoever reads a long file asks after each piece, so that opening it is
- * quick.
+ * The diagram steps of a recording's events so far. While a long file is read, this is called after each chunk, so that
+ * opening the recording afterwards is quick.
  * @param {import("./run.js").OwnRun} run
  * @param {Recording} recording
  */

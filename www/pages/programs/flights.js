@@ -78,7 +78,11 @@ export class Flights {
   }
 }
 
-/** Only a motion to or from a rest is eased. @param {Motion} motion @param {number} nowMs */
+/**
+ * A message's progress along its path at a given time. Only a movement to or from the resting point of a held message
+ * is eased.
+ * @param {Motion} motion @param {number} nowMs
+ */
 function progressAt({ start, end, startMs, endMs }, nowMs) {
   const t = clamp((nowMs - startMs) / (endMs - startMs), 0, 1);
   return mix(start, end, end - start < 1 ? easeInOut(t) : t);

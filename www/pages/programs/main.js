@@ -1,4 +1,5 @@
-// Boot and wiring of the page of people's own programs: a run that the command tells live, or a recorded one.
+// Boot and wiring of the page for the user's own node programs. It shows a run that the command-line tool streams live,
+// or a recorded one.
 
 import { takeDrops } from "../../lib/drop.js";
 import { addWords, applyLanguage, attachTranslator, fetchWords } from "../../i18n/i18n.js";
@@ -37,7 +38,7 @@ boot();
 async function boot() {
   createToasts(part("toasts"), run);
   run.on("failure", reportError);
-  // English stands in for words that cannot be fetched.
+  // English is the fallback if the translations cannot be fetched.
   await Promise.all([fetchWords(run.language).catch(() => {}), attachTranslator(run, run)]);
   applyLanguage(run.language);
   Object.assign(globalThis, { consensusPrograms: run });

@@ -9,7 +9,7 @@ const QUIET_FACTOR = 10;
 export class RecordingPlayback extends Playback {
   start() {
     const { page } = this;
-    // A live run that is followed needs no playing.
+    // While the page follows a live run, there is nothing to play back.
     if (page.moment === null) return false;
     if (page.moment === page.recording.events.length) page.seek(0);
     return true;
@@ -20,7 +20,7 @@ export class RecordingPlayback extends Playback {
     this.simMs = ms;
   }
 
-  /** Flights carry their own progress, drawn as at time 0 (flights.js). */
+  /** The time that is drawn: always 0, because each message in flight carries its own progress (flights.js). */
   get viewMs() {
     return 0;
   }

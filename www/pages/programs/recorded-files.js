@@ -17,7 +17,7 @@ import { traces } from "./traces.js";
 
 /** A recording that is larger than this fills the page's memory. */
 const BYTES_MAX = 500 * 2 ** 20;
-/** So many characters are read in a few milliseconds. */
+/** The size, in characters, of the chunks in which a file is parsed. One chunk takes a few milliseconds. */
 const PIECE = 100_000;
 const EXPRESSION = String.raw`(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`;
 
@@ -32,7 +32,7 @@ export function chooseFile(run) {
 }
 
 /**
- * Opens a recording; a wrong one leaves what is shown as it is.
+ * Opens a recording. If the file is invalid, the run that is shown stays.
  * @param {OwnRun} run
  * @param {File} file
  * @param {string} [expression] for a ShiViz log

@@ -1,5 +1,5 @@
-// A run of people's own programs, as it was recorded or is told live: an event a line (docs/programs.md). Knows the
-// state after each event, so that one can go back while the programs go on.
+// A run of the user's own programs, recorded or streamed live, with one event per line (docs/programs.md). It can give
+// the state after any event, so that the user can look back while the programs keep running.
 
 /**
  * @typedef {{type?: string, [field: string]: any}} Body the content of a message
@@ -19,12 +19,12 @@
 
 /** The version that this page reads. */
 const VERSION = 1;
-/** A state is kept after so many events, from which those after it are built. */
+/** The number of events between snapshots of the state. Other states are rebuilt from the preceding snapshot. */
 const KEPT_EVERY = 1000;
-/** The last lines of a node's log. */
+/** The number of most recent lines that are kept of a node's log. */
 const LINES_MAX = 40;
 
-/** A line that is no event: its number, and its beginning. */
+/** The error for a line that is not a valid event. It holds the line's number and its beginning. */
 export class WrongLine extends Error {
   /** @param {number} line @param {string} found */
   constructor(line, found) {
@@ -48,7 +48,8 @@ export function parseExactly(text) {
 }
 
 /**
- * A recording whose writer was ended within a line gets an undecided verdict in place of that line, as `trace` gives it.
+ * If a recording was cut off in the middle of a line, replaces that line by an undecided verdict, as the command
+ * `trace` does.
  * @param {string} text
  */
 export function withWholeLines(text) {
@@ -69,7 +70,10 @@ export function withWholeLines(text) {
 /** @param {string} name */
 export const isClient = (name) => /^c\d+$/.test(name);
 
-/** The host itself speaks as the clock, and as a client for each node: c0, then from c1001 on. */
+/**
+ * True if a name is one that the host process itself sends messages under: `clock`, or its client for each node (c0,
+ * then c1001 and up).
+ */
 export const isOfHost = (name = "") => /^(clock|c0|c10(?!00)\d\d)$/.test(name);
 
 /** @returns {State} */
@@ -185,7 +189,7 @@ const DOES = {
 };
 
 /**
- * Takes an event into a state.
+ * Applies an event to a state.
  * @param {State} state
  * @param {Event} event
  */
@@ -199,7 +203,10 @@ export class Recording {
   header = null;
   /** @type {Event[]} */
   events = [];
-  /** All that speaks, in the order in which it stands: nodes, then services as they are first asked. @type {string[]} */
+  /**
+   * The names of the nodes in display order, followed by those of services in the order of their first use.
+   * @type {string[]}
+   */
   nodes = [];
   /** The messages, by their numbers: where each was sent and where it ended. @type {Map<number, {sent: number, ended: number}>} */
   lifetimes = new Map();
@@ -207,17 +214,23 @@ export class Recording {
   /** @type {State[]} */
   #kept = [beginning()];
   #lines = 0;
-  /** The lines as they came: written anew, large numbers would lose digits. @type {string[]} */
+  /**
+   * The recording's text as it was received. Serialising the events again would lose digits of large numbers.
+   * @type {string[]}
+   */
   #texts = [];
   /** The steps that were played, as a file for `--play`. */
   steps = "";
   /** The moments at which a replay differs from the earlier run. @type {number[]} */
   differences = [];
-  /** The sentences on input that the reader of another format did not use. @type {Event[]} */
+  /**
+   * The notices about input that was ignored when the recording was converted from another format.
+   * @type {Event[]}
+   */
   omissions = [];
   /** The number of events of a kind that this version does not know. */
   unknown = 0;
-  /** True until a replay has reached its moment. */
+  /** True while a replay has not yet reached its target position. */
   isReplaying = false;
 
   /** The state after all events. */
@@ -243,7 +256,7 @@ export class Recording {
       try {
         found = parseExactly(line.replace(/^\uFEFF/, ""));
       } catch {
-        // Told below.
+        // An invalid line is reported below.
       }
       if (!this.header) {
         const isHeader = found?.trace === VERSION && Array.isArray(found.nodes);
@@ -287,7 +300,7 @@ export class Recording {
   }
 
   /**
-   * The state after so many events.
+   * The state after the first `index` events.
    * @param {number} index
    */
   after(index) {
@@ -318,5 +331,5 @@ export class Recording {
   }
 }
 
-/** More clients than this are not drawn before they ask. */
+/** The maximum number of clients that are drawn before they have sent a request. */
 const CLIENTS_MAX = 6;

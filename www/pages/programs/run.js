@@ -1,4 +1,5 @@
-// The run that is shown: what the stage draws of it, at its end or at a moment before, and what one can ask of it.
+// The run that the programs page shows: the frame that the stage draws, at the latest event or an earlier one, and the
+// control commands that can be sent to a live run.
 
 import { Page } from "../../run/page.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
@@ -17,9 +18,9 @@ import { resultOf, sentenceOf } from "./sentences.js";
  * @typedef {import("./figure.js").Frame} Frame
  */
 
-/** Milliseconds of a recording that pass in one of whoever watches. */
+/** The playback rate: milliseconds of the recording per millisecond of wall-clock time. */
 const PACE = RATE / 1000;
-/** Shorter texts than this are read at a glance. */
+/** The length, in characters, to which texts are shortened so that they can be read at a glance. */
 const BRIEF = 26;
 
 /** A value in a few letters. @param {unknown} value */
@@ -60,7 +61,10 @@ export class OwnRun extends Page {
   recording = new Recording();
   /** @type {import("./connection.js").Connection | null} */
   connection = null;
-  /** After how many events it is shown; null while it follows what happens. @type {number | null} */
+  /**
+   * The number of events before the position that is shown; null while the page follows the latest event.
+   * @type {number | null}
+   */
   moment = null;
   /** The state that is shown. @type {State} */
   state = this.recording.now;
@@ -69,7 +73,7 @@ export class OwnRun extends Page {
   /** The run before the last replay. @type {Recording | null} */
   earlier = null;
 
-  // The stage's source.
+  // The fields that the stage reads from its data source.
   /** @type {any} */
   selection = null;
   byHand = false;
@@ -89,12 +93,12 @@ export class OwnRun extends Page {
     return this.moment ?? this.recording.events.length;
   }
 
-  /** True while the picture shows the programs as they are, so that orders act on what is seen. */
+  /** True while the figure shows the live state of the programs, so that control commands act on what the user sees. */
   get isPresent() {
     return this.isLive && this.moment === null && !this.recording.isReplaying;
   }
 
-  /** Messages that were too many to be seen. */
+  /** The number of messages that were not animated because too many came at once. */
   get skipped() {
     return this.#flights.skipped;
   }
@@ -112,7 +116,10 @@ export class OwnRun extends Page {
     this.emit("play");
   }
 
-  /** Takes what the command tells. @param {string} text whole lines */
+  /**
+   * Handles lines of events that arrive from the process that runs the programs.
+   * @param {string} text whole lines
+   */
   hear(text) {
     // A replay is a new recording, with a first line of its own.
     for (const part of text.split(/(?<=\n)(?=\{"trace":)/)) {
@@ -141,9 +148,12 @@ export class OwnRun extends Page {
     if (events.some((event) => event.do === "replayed")) this.emit("replayed");
   }
 
-  // ---- moments
+  // ---- seeking
 
-  /** Shows the run as it was after so many events. @param {number} index */
+  /**
+   * Shows the run as it was after the first `index` events.
+   * @param {number} index
+   */
   seek(index) {
     const { events } = this.recording;
     this.moment = Math.max(0, Math.min(index, events.length));
@@ -183,10 +193,10 @@ export class OwnRun extends Page {
     }
   }
 
-  // ---- orders
+  // ---- control commands
 
   /**
-   * Asks the command for something; why it is not done is told.
+   * Sends a control command to the process that runs the programs, and shows the reason if it is refused.
    * @param {import("./connection.js").Order} order
    */
   async order(order) {
@@ -208,7 +218,7 @@ export class OwnRun extends Page {
     return CLIENT_BASE + this.recording.clientIndex(name);
   }
 
-  /** The flights fade by themselves (flights.js). */
+  /** Always empty, because lost messages are faded out by their own animation (flights.js). */
   droppedSince() {
     return new Set();
   }
@@ -224,7 +234,10 @@ export class OwnRun extends Page {
     this.#flights.send({ id, from: this.endpoint(from), to: this.endpoint(to) }, spanMs, nowMs);
   }
 
-  /** Lets an event be seen. @param {Event} event */
+  /**
+   * Starts or ends the animation of the message that an event is about.
+   * @param {Event} event
+   */
   #see(event) {
     if (prefersReducedMotion()) return;
     const now = performance.now();
@@ -237,12 +250,15 @@ export class OwnRun extends Page {
         event.due === undefined || (pace === 0 && event.due > event.at)
           ? null
           : (event.due - event.at) / Math.max(0.001, pace);
-      // A lost message has no time at which it would arrive, and is held by nobody.
+      // A lost message has no arrival time either, but must not be drawn as held.
       this.#send(msg, flight.from, flight.to, span ?? (this.state.holds || pace === 0 ? null : 0), now);
     } else if (event.do === "arrive" || event.do === "lost") this.#flights.end(msg, event.do === "lost", now);
   }
 
-  /** A message, wherever it is. @param {number} id */
+  /**
+   * Looks up a message by its id, whether it is still in flight or has ended.
+   * @param {number} id
+   */
   bodyOf(id) {
     return this.state.flights.get(id) ?? this.recording.said(id);
   }
@@ -309,7 +325,10 @@ export class OwnRun extends Page {
     return { rows: Int32Array.from(rows), moves: false };
   }
 
-  /** Lets messages fly on. @returns {boolean} whether something still moves */
+  /**
+   * Advances the animation of the messages in flight.
+   * @returns {boolean} whether something still moves
+   */
   fly() {
     const { rows, moves } = this.#rows();
     this.frame.messages = rows;

@@ -1,4 +1,4 @@
-// The words above the picture: the verdict on the whole run, and what is to be said of the time shown.
+// The status text above the figure: the verdict on the whole run, and a description of the position that is shown.
 
 import { icon } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
@@ -6,7 +6,7 @@ import { fullSentenceOf, sentenceOf, worstOf } from "./sentences.js";
 
 /** @typedef {import("./run.js").OwnRun} OwnRun */
 
-/** Messages that may be left out of the picture without a word. */
+/** The number of messages that the animation may skip before the status text mentions it. */
 const SKIPPED_MAX = 100;
 const SIGNS = { passed: "check", failed: "cross", undecided: "warning", unchecked: "warning" };
 
@@ -34,7 +34,7 @@ export function createStatus(host, run) {
   function moment() {
     const { told, holds, pace, verdict: past } = run.state;
     const lines = [];
-    // A step is notation.
+    // A step is written in scenario notation, so it is shown as code.
     if (told && past.length === 0)
       lines.push(told.do === "step" ? `\`${sentenceOf(run, told)}\`` : fullSentenceOf(run, told));
     if (run.isPresent && pace === 0) lines.push(run.t("programs.stands"));
@@ -49,7 +49,10 @@ export function createStatus(host, run) {
   run.on(["open", "heard", "moment", "play", "language"], show);
 }
 
-/** Sentences in a row; what they have between backticks is code. @param {string[]} sentences */
+/**
+ * Renders sentences as one paragraph, with text between backticks as code.
+ * @param {string[]} sentences
+ */
 function paragraph(sentences) {
   const text = sentences.join(" ").replace(/([。：]) /g, "$1");
   return text.split(/`([^`]+)`/).map((part, index) => (index % 2 ? html`<code>${part}</code>` : part));

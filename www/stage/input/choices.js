@@ -24,7 +24,7 @@ export function offerChoice(controls, action) {
 }
 
 /**
- * Offers a choice of a node's first `on_start`, which has run with a drawn outcome.
+ * Lets the user pick the outcome of a choice in a node's first `on_start`, which has already run with a random outcome.
  * @param {import("./controls.js").StageControls} controls
  * @param {OpenChoice} choice
  */

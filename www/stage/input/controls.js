@@ -39,7 +39,7 @@ export class StageControls {
     nameEndpoints(this.buttons.host, app);
     app.on("change", () => {
       if (app.run.frame.figure.isDesign) this.#requestRow("addDesignBar");
-      // The first screen fetches its moves with its sentences, after the first note.
+      // The landing page fetches its row of moves together with the step captions, after the first note.
       const isEarly = stage.host.matches(".is-landing") && !app.caption.loading;
       if (!stage.watched && !isEarly && app.guard(app.run.playground.hasPlay)) this.#requestRow("addPlay");
     });

@@ -53,7 +53,10 @@ class DesignBar {
   #filled = new Map();
   /** The run and branch of the previous update. Once a run has output, its row stays, so that the figure does not move. */
   #seen = { playground: /** @type {unknown} */ (null), hasOutput: false, branch: "" };
-  /** All that the previous update depended on. @type {unknown[]} */
+  /**
+   * The inputs of the previous update, kept to detect that nothing has changed.
+   * @type {unknown[]}
+   */
   #shown = [];
 
   /** @param {StageControls} controls */

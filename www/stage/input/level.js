@@ -93,7 +93,10 @@ function entriesOf(page, { level, cells, openRun, verdict }) {
   return [level, ...cells.map(cell), verdict];
 }
 
-/** A level of a model in Python. @param {RunPage} page @param {number} index @returns {Row | null} */
+/**
+ * The table row of one isolation level, for a run whose model is written in Python.
+ * @param {RunPage} page @param {number} index @returns {Row | null}
+ */
 function scheduleRow(page, index) {
   const row = /** @type {Rows} */ (/** @type {unknown} */ (page.run.playground)).levelRow(index);
   if (!row) return null;

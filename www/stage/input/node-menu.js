@@ -1,4 +1,4 @@
-// The menu of a node: the common actions that are possible now, and the way to the others.
+// The menu of a node: the common actions that are possible now, and an entry that opens the remaining ones.
 
 import { fetchMore, isMoreThere } from "../../core/engine.js";
 import { isCoreError, whyOf } from "../../core/errors.js";

@@ -45,7 +45,10 @@ class TextField {
     this.input.addEventListener("keydown", (event) => this.#onKey(event));
   }
 
-  /** Shows the node's text. The caret keeps its distance from the end, which is right after an undo or a refusal. */
+  /**
+   * Shows the node's text. The caret keeps its distance from the end, which is the correct position after an undo or a
+   * refused edit.
+   */
   update() {
     const { app, input, node } = this;
     const label = app.t("typing.label", { name: app.run.frame.nodes[node]?.name ?? "" });
@@ -61,7 +64,7 @@ class TextField {
     const { app, node } = this;
     const { value: text, selectionEnd } = this.input;
     if (this.#isComposing || text === textOf(app, node)) return;
-    // Only the caret tells which of two equal neighbours is the new one.
+    // When a character is typed next to an equal one, only the caret position tells which of the two is new.
     const caret = Array.from(text.slice(0, selectionEnd ?? undefined)).length;
     app.run.act({ type: "edit", node, outcomes: [] }, () => app.run.playground.edit(node, text, caret));
     this.update();
@@ -121,7 +124,7 @@ class TextField {
 export function addTextFields(controls) {
   const { app, stage } = controls;
   const host = h("div", { class: "text-fields" });
-  // A drag selects text here, and cuts no link.
+  // Dragging in a field selects text, and must not start the stage's gesture that cuts links.
   for (const type of ["pointerdown", "click", "contextmenu"])
     host.addEventListener(type, (event) => event.stopPropagation());
   stage.overlay.after(host);

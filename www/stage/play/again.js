@@ -9,7 +9,7 @@ import { setText } from "./text.js";
  */
 
 /**
- * Returns to the opening. The user's attempt stays among the saved runs, or on its branch.
+ * Returns to the scenario's starting position. The user's attempt stays among the saved runs, or on its branch.
  * @param {RunPage} app
  * @returns {Promise<boolean>} false if that failed, or another run was opened meanwhile
  */

@@ -1,4 +1,5 @@
-// Suspends a playing run while the user aims at a move, because the moves change with the run.
+// Suspends a playing run while the pointer is over the buttons of the moves, because those buttons change as the run
+// advances.
 
 import { distance } from "../../drawing/geometry.js";
 import { afterClick } from "../../lib/press.js";
@@ -18,7 +19,10 @@ export function suspendWhileAiming(app, row, buttons) {
   const { playback } = app;
   /** The mouse's last position in the row. @type {Point | null} */
   let point = null;
-  /** Its position at the last release. @type {Point | null} */
+  /**
+   * The mouse's position when the run was last released from suspension.
+   * @type {Point | null}
+   */
   let restingPoint = null;
 
   const suspend = (/** @type {boolean} */ isAiming) => {
@@ -40,7 +44,7 @@ export function suspendWhileAiming(app, row, buttons) {
     suspend(Boolean(first && last && x >= first.left && x <= last.right));
   });
   row.addEventListener("pointerleave", ({ pointerType }) => {
-    // A finger leaves before its click.
+    // On a touch screen, `pointerleave` fires before the click.
     if (pointerType === "touch") return;
     point = null;
     release();

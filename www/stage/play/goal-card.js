@@ -84,7 +84,11 @@ export class GoalCard {
     return this.#list.appendChild(button);
   }
 
-  /** Without the remark, a goal would suggest that the protocol is unsafe. @param {Goal} goal */
+  /**
+   * A goal's title, with a remark if it needs a rule switched off. Without the remark, the goal would suggest that the
+   * protocol is unsafe.
+   * @param {Goal} goal
+   */
   #wording({ title, rulesOff }) {
     const { app } = this;
     return rulesOff.length > 0 ? app.t("play.needsRuleOff", { title: app.words(title) }) : app.words(title);

@@ -25,7 +25,10 @@ export function createMoves(app, host) {
   const element = h("div", { class: "play-moves", role: "group" }, label, more);
   /** By position, so that a button keeps the focus when its move changes. @type {HTMLElement[]} */
   const buttons = [];
-  /** When playback last replaced a button's move by another. @type {WeakMap<HTMLElement, number>} */
+  /**
+   * For each button, the time at which playback last replaced its move by another.
+   * @type {WeakMap<HTMLElement, number>}
+   */
   const replacedMs = new WeakMap();
   /** Whether playback alone has changed the run since the last update. */
   let isPlayed = true;

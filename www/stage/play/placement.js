@@ -12,7 +12,10 @@ import { STAGE } from "../../drawing/sizes.js";
  * @typedef {NonNullable<Stage["layout"]>} Layout
  */
 
-/** In order of preference; play.css has a rule for each. In the "corner", the card lies over an empty part of the canvas. */
+/**
+ * The possible positions of the goals' card for each kind of stage, in order of preference; play.css has a rule for
+ * each. In the "corner", the card lies over an empty part of the canvas.
+ */
 const PLACES = {
   wide: ["corner", "beside", "folded"],
   narrow: ["below", "folded"],

@@ -58,7 +58,7 @@ export function addPlay(controls) {
     moves.update(view.moves, solution.isOpen);
     // A challenge of the course has its own button.
     again.update(view, solution.isOpen || Boolean(run.editor || app.lesson.id));
-    // An author earns no ticks, and needs the room.
+    // While the run is being edited no goals are shown: an author cannot complete them, and needs the space.
     card.update(run.editor ? [] : ticks.update(view.goals, !solution.isOpen));
     if (!view.isPending) return;
     // The core checks the goals of a long run in several calls.
@@ -95,7 +95,7 @@ export function addPlay(controls) {
     }
   }
 
-  // A changed setting may earn a tick at a step that is shown already.
+  // A changed setting may complete a goal at the step that is already shown.
   app.on("line", () => {
     shown = [];
     app.changed();

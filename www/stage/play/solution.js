@@ -13,7 +13,10 @@ export class Solution {
   element = h("div", { class: "play-solution", hidden: true }, this.#label, this.#back);
   /** The user's run while a solution is open. @type {ReturnType<typeof setAside> | null} */
   #own = null;
-  /** `end` is the step that reaches the goal. @type {{goal: Goal, end: number} | null} */
+  /**
+   * The goal whose solution is being shown, and in `end` the step that reaches it; null if none is shown.
+   * @type {{goal: Goal, end: number} | null}
+   */
   #shown = null;
   #isOpening = false;
 
@@ -23,7 +26,7 @@ export class Solution {
     this.onLeave = onLeave;
     app.on("closing", () => this.#isOpening && (this.#own ??= setAside(app)));
     app.on("open", ({ isSame, isPreview }) => {
-      // Why opens a reduced form of the solution, whose steps have other numbers.
+      // The Why view opens a reduced form of the solution, whose steps are numbered differently.
       if (this.#shown && app.panels?.why?.isSwitching) this.#shown.end = 0;
       else if (!isSame && !isPreview) this.#discard();
     });

@@ -1,4 +1,4 @@
-// Updates of text that screen readers and the pointer tolerate.
+// Updates an element's text without disturbing screen readers or a click in progress.
 
 /**
  * Writes a text only if it differs: a live region would repeat it, and a button under the pointer could lose a click.

@@ -10,7 +10,10 @@ import { done, keepDone } from "../../run/course-progress.js";
 
 export class Ticks {
   #stored = done();
-  /** The keys of the ticks of this run. @type {Set<string>} */
+  /**
+   * The storage keys of the goals that the user has reached in this run.
+   * @type {Set<string>}
+   */
   #earned = new Set();
   /** The earliest step at which the user has acted in this run. */
   #actedAt = Infinity;
@@ -35,7 +38,10 @@ export class Ticks {
     });
   }
 
-  /** Stores the ticks that the present step earns. @param {Goal[]} goals @param {boolean} canEarn @returns {TickedGoal[]} */
+  /**
+   * Records the goals that the user has newly reached at the current step, and returns all goals with their ticks.
+   * @param {Goal[]} goals @param {boolean} canEarn @returns {TickedGoal[]}
+   */
   update(goals, canEarn) {
     this.#reached.now = goals.filter(({ reachedAt }) => reachedAt !== null).map(({ id }) => id);
     return goals.map((goal) => {
