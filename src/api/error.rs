@@ -51,17 +51,17 @@ impl Error {
         }
     }
 
-    /// The input that it is about.
+    /// The kind of input that the error is about.
     pub fn kind(&self) -> ErrorKind {
         self.kind
     }
 
-    /// The line of the text that was given, from one.
+    /// The line of the error in the text that was given, counted from 1.
     pub fn line(&self) -> Option<u32> {
         self.line
     }
 
-    /// The column in that line, in characters from one.
+    /// The column of the error in its line, in characters counted from 1.
     pub fn column(&self) -> Option<u32> {
         self.column
     }

@@ -13,22 +13,22 @@ use crate::history::earned_verdict;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Verdict {
-    /// It does.
+    /// The history satisfies the model.
     Holds,
-    /// It does not.
+    /// The history violates the model.
     #[non_exhaustive]
     Violated {
-        /// The explanation.
+        /// An explanation of the violation.
         reason: String,
-        /// The lines of the text, from one, on which the conflicting operations are called. Empty for a
-        /// [`Run`].
+        /// The lines of the history's text, counted from 1, on which the conflicting operations are called.
+        /// Empty for a [`Run`].
         lines: Vec<u32>,
     },
     /// The checker reached its limit, the model does not apply to these operations, or no result could have
     /// shown a violation.
     #[non_exhaustive]
     Undecided {
-        /// Which of these, in words.
+        /// An explanation of why the check is undecided.
         reason: String,
     },
 }
@@ -73,11 +73,13 @@ pub fn history_conclusion(text: &str, model: &str) -> Result<Conclusion, Error> 
     }
 }
 
-/// The checker's options and model for the name of a model or level.
+/// Translates the name of a consistency model or isolation level into the options and the model that are
+/// passed to the checker.
 fn question(model: &str) -> Result<(Option<String>, &str), Error> {
     match (Model::of_id(model), Isolation::of(model)) {
         (Some(_), _) => Ok((None, model)),
-        // A level is an option behind the object's name, and takes the place of the model.
+        // The checker takes an isolation level as an option after the object's name. It then overrides the
+        // model.
         (None, Some(_)) => Ok((Some(format!("\nguarantee {model}")), "serializable")),
         (None, None) => {
             let levels =
@@ -89,7 +91,8 @@ fn question(model: &str) -> Result<(Option<String>, &str), Error> {
 
 fn unreadable(text: &str, message: String) -> Error {
     match read(text, None, None) {
-        // Only the reader's own error has the line as a number.
+        // The message has no line number as a field, so parse the history again to get the parser's own
+        // error.
         Err(error) => Error::new(ErrorKind::History, error.message).at_line(error.line),
         Ok(_) => Error::new(ErrorKind::History, message),
     }

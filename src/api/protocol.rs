@@ -181,7 +181,8 @@ use crate::protocol::Definition;
 use crate::protocols;
 use crate::world::REQUEST_KIND;
 
-/// What a scenario needs to run `P`, if the simulator can represent its descriptor.
+/// Builds the definition with which a scenario runs `P`. Fails if the simulator cannot represent the
+/// descriptor of `P`.
 pub(super) fn definition<P: Protocol>() -> Result<Definition, Error> {
     let descriptor = P::descriptor();
     match descriptor_problem(descriptor) {
@@ -204,8 +205,8 @@ fn descriptor_problem(descriptor: &Descriptor) -> Option<String> {
              a range within 1 to {NODES_MAX}"
         ));
     }
-    // Sets of rules and of timers are 64 bits, other indices a byte; the last kinds of message are the
-    // clients'.
+    // Sets of rules and of timers are 64-bit masks, and the other indices are bytes. The highest message
+    // kinds are reserved for clients.
     let lists: [(&str, Vec<&str>, u8); 7] = [
         ("ids", vec![descriptor.id], 1),
         ("rules", descriptor.rules.iter().map(|rule| rule.id).collect(), 64),
@@ -223,7 +224,7 @@ fn descriptor_problem(descriptor: &Descriptor) -> Option<String> {
         if names.len() > usize::from(*most) {
             return Some(format!("it has {} {list}; expected at most {most}", names.len()));
         }
-        // A counterexample's text names them, and must parse again.
+        // These names appear in the scenario text of a counterexample, which must be parsable.
         let is_word = |name: &str| {
             !name.is_empty() && !name.contains(|c: char| c.is_whitespace() || c == '#')
         };

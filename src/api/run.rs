@@ -31,7 +31,7 @@ pub struct Violation {
     pub invariant: String,
     /// Why it is false.
     pub reason: String,
-    /// The number of the action that made it false, from one.
+    /// The number of the action that violated the invariant, counted from 1.
     pub action: u64,
 }
 
@@ -52,8 +52,8 @@ impl Run {
         Run::checked(scenario, &lines)
     }
 
-    /// As [`Run::parse`], for a scenario of your own protocol. Its first line is `protocol` and the `id` of
-    /// the protocol's [`Descriptor`](protocol::Descriptor). [`protocol`] has an example.
+    /// As [`Run::parse`], for a scenario of your own protocol. The scenario's first line is `protocol` and
+    /// the `id` of the protocol's [`Descriptor`](protocol::Descriptor). [`protocol`] has an example.
     ///
     /// # Errors
     /// As [`Run::parse`]; or the descriptor has the id of a built-in protocol, or exceeds a limit.
@@ -67,7 +67,7 @@ impl Run {
     /// and links can name the module as the first line of [`Run::text`] does.
     ///
     /// # Errors
-    /// What the file lacks.
+    /// The file is not a usable module. The error says what it lacks.
     pub fn from_module(file: &[u8]) -> Result<Run, Error> {
         let added = crate::protocols::wasm::add_module(file);
         let definition = added.map_err(|why| Error::new(ErrorKind::Protocol, why))?;
@@ -106,9 +106,9 @@ impl Run {
         Ok(run)
     }
 
-    /// The run before the scenario's first step, and the steps.
+    /// Splits a scenario into the run before its first step and the list of its steps.
     fn start(mut scenario: Scenario) -> Result<(Run, Vec<Step>), Error> {
-        // Moves and challenges would not fit the steps that the caller adds.
+        // The scenario's blocks (moves and challenges) would not match the steps that the caller adds.
         scenario.blocks = Default::default();
         let world = scenario.entry().world(scenario.config.clone());
         let world = world.map_err(|error| Error::new(ErrorKind::Scenario, error))?;
@@ -138,7 +138,7 @@ impl Run {
         Ok(run)
     }
 
-    /// Records a step and carries it out, perhaps only in part if it fails.
+    /// Records a step and executes it. A step that fails may have been executed in part.
     fn apply(&mut self, step: Step) -> Result<(), Error> {
         let failure = match &step {
             Step::Expect(expectation) => expect::check(&self.world, expectation)
@@ -212,7 +212,8 @@ impl Run {
         crate::check::Replay::of(&self.scenario, None).conclusion()
     }
 
-    /// For a run from a link: its false `expect` lines, and where the replay differs from the recorded run.
+    /// The warnings for a run opened from a link: its false `expect` lines, and where the replay differs from
+    /// the recorded run.
     pub fn warnings(&self) -> &[String] {
         &self.warnings
     }
@@ -258,7 +259,7 @@ impl fmt::Debug for Run {
 }
 
 impl Counterexample {
-    /// What is wrong at its end, or the goal that it reaches.
+    /// A description of the violation at the end of the run, or of the goal that the run reaches.
     pub fn reason(&self) -> &str {
         &self.reason
     }

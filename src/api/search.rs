@@ -1,4 +1,4 @@
-//! Searching the runs that continue a run.
+//! Searching the possible continuations of a run.
 
 use super::{Caveat, Conclusion, Counterexample, Error, ErrorKind, Run, SearchReport};
 use crate::explore::{self, Progress, SearchFacts};
@@ -47,13 +47,14 @@ impl Run {
 }
 
 impl Search<'_> {
-    /// The most events of each kind in a run, such as `timers=2,crashes=1,operations=1`. The default is the
-    /// scenario's `budget` line, or else that of `consensus-playground explore`. `+crashes=1` adds to it.
+    /// Sets the budget: the maximum number of events of each kind in a run, such as
+    /// `timers=2,crashes=1,operations=1`. The default is the scenario's `budget` line, or else that of
+    /// `consensus-playground explore`. `+crashes=1` adds to it.
     pub fn budget(self, budget: &str) -> Self {
         self.option("budget", budget)
     }
 
-    /// The most distinct states to visit; the default is ten million.
+    /// Sets the maximum number of distinct states to visit; the default is ten million.
     pub fn max_states(self, states: u32) -> Self {
         self.option("states", &states.to_string())
     }
@@ -129,7 +130,8 @@ impl SearchResult {
         &self.report
     }
 
-    /// What the counterexample assumes; without one, what was not checked.
+    /// The assumptions of the counterexample or, if there is no counterexample, what the search did not
+    /// check.
     pub fn caveats(&self) -> &[Caveat] {
         &self.caveats
     }

@@ -21,7 +21,7 @@ pub struct SweepResult {
     pub undecided_histories: u64,
     /// What the runs did not check.
     pub caveats: Vec<Caveat>,
-    /// The failing seeds whose runs exceed the budget that the design declares.
+    /// The failing seeds whose runs exceed the budget that the protocol declares.
     beyond_budget: BTreeSet<u64>,
 }
 

@@ -25,7 +25,7 @@ pub struct Store {
 
 /// The longest value that appending may build, in bytes; what would go beyond is refused.
 const VALUE_BYTES_MAX: usize = 16 << 10;
-/// The most items in a queue; what is added beyond is refused.
+/// The maximum number of items in a queue. Adding more is refused.
 const QUEUE_ITEMS_MAX: usize = 64;
 
 /// The value of a key.
@@ -38,7 +38,7 @@ enum Held {
     Client(ClientId),
 }
 
-/// Keys hold texts, within bounds.
+/// The value domain of the store: keys hold strings, within the size limits above.
 struct Texts;
 
 impl Cells for Texts {
@@ -145,7 +145,7 @@ impl Store {
         let items = self.queues.get(queue).filter(|items| !items.is_empty());
         let held = items.map_or(Held::Nothing, |items| Held::Items(items.clone()));
         let (next, told) = perform(&mut Texts, held, deed);
-        // One that became empty stays.
+        // A queue that has become empty stays in the map.
         if let Held::Items(items) = next {
             self.queues.insert(queue.clone(), items);
         }
@@ -162,7 +162,8 @@ impl Store {
         told
     }
 
-    /// Two steps, or none.
+    /// Moves an amount between two accounts atomically: if the payee cannot receive it, the payment is
+    /// undone.
     fn transfer(&mut self, payer: &Text, payee: &Text, amount: u32) -> Told<Held> {
         let (before, amount) = (self.values.get(payer).cloned(), u64::from(amount));
         let mut told = self.on_value(payer, Deed::Pay(amount));
@@ -180,7 +181,7 @@ impl Store {
         self.values.get(key).map_or(Outcome::Absent, |value| Outcome::Found(value.clone()))
     }
 
-    /// Its content for a person: values, then queues, then locks, each in order.
+    /// The store's content for display: values, then queues, then locks, each in order.
     pub fn fields(&self) -> Vec<Field> {
         let mut fields: Vec<Field> =
             self.values.iter().map(|(key, value)| Field::new(&**key, value)).collect();
@@ -194,9 +195,9 @@ impl Store {
     }
 }
 
-/// For each session, its last request that took effect, so that a repeated one is told the same
-/// result instead of being executed again. A client has one operation open at a time, so one
-/// remembered result a session is enough (Raft §8; dissertation §6.3).
+/// For each session, its last request that took effect, so that a repeated request gets the same result
+/// instead of being executed again. A client has one operation open at a time, so one result per session is
+/// enough (Raft §8; dissertation §6.3).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Sessions {
     last: SortedMap<u32, (u32, Outcome)>,
@@ -221,7 +222,7 @@ impl Sessions {
         self.last.len()
     }
 
-    /// True if none is.
+    /// True if no session is remembered.
     pub fn is_empty(&self) -> bool {
         self.last.is_empty()
     }

@@ -4,7 +4,7 @@ use crate::protocol::Answer;
 use crate::protocol::wording::{NodeStep, Wording, does, does_all, ignores, refuses};
 use stdx::{Phrase, phrase};
 
-/// The refusal of a request, if the node has answered it with a redirection.
+/// Describes the refusal of a request; `None` unless the node answered it with a redirection.
 pub(super) fn redirection(step: &NodeStep<'_>, reason: Phrase) -> Option<Wording> {
     match step.replies.first()?.1.answer {
         Answer::Redirect(Some(other)) => {
@@ -31,7 +31,7 @@ pub(super) fn duplicate_answer() -> Wording {
     ignores(phrase!("it has already counted this answer"))
 }
 
-/// A crash or a restart that loses no data.
+/// Describes a crash or a restart that loses no data.
 pub(super) fn keeps_copies() -> Wording {
     does(phrase!("keeps its copies on its disk"))
 }
@@ -45,17 +45,17 @@ pub(super) fn uneventful() -> Wording {
     does_all(Vec::new()).routine()
 }
 
-/// The changes of a step, which is routine if there are none.
+/// Describes a step by its changes, or as routine if there are none.
 pub(super) fn changes_or_routine(clauses: Vec<Phrase>) -> Wording {
     if clauses.is_empty() { uneventful() } else { does_all(clauses) }
 }
 
-/// A timer that repeats unanswered messages.
+/// Describes a timeout on which a node resends unanswered messages.
 pub(super) fn retransmission(step: &NodeStep<'_>) -> Wording {
     if step.sent.is_empty() { uneventful() } else { does(phrase!("still lacks answers")) }
 }
 
-/// Progress towards a quorum.
+/// A phrase that says how many of the replies needed for a quorum have been counted.
 pub(super) fn counted(count: u32, needed: u32, noun: Phrase) -> Phrase {
     match count < needed {
         true => phrase!("has {0} of the {1} {2} that it needs", count, needed, noun),

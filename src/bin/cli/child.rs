@@ -1,4 +1,4 @@
-//! Work in a second process of this program.
+//! Runs a command's work in a child process of this program.
 //!
 //! A process that exceeds a limit of the system dies without a message, and a long computation cannot stop at
 //! once. A parent can name the cause, stop the child, and still give the verdict so far.
@@ -16,10 +16,10 @@ use tokio::process::Child;
 
 use super::{output, report};
 
-/// The variable that holds the parent's process id in a child.
+/// The environment variable that gives a child process its parent's process id.
 const PARENT: &str = "CONSENSUS_PLAYGROUND_CHILD";
 
-/// A line from a supervised child, on its standard error.
+/// A message that a supervised child sends to its parent, as one line on standard error.
 #[derive(Serialize, Deserialize)]
 enum Message {
     Checkpoint {
@@ -39,7 +39,7 @@ pub(super) fn is_child() -> bool {
     env::var_os(PARENT).is_some()
 }
 
-/// This program once more, as a child.
+/// Builds a command that starts this same executable as a child process.
 pub(super) fn command() -> io::Result<Command> {
     #[cfg(windows)]
     join_job();
@@ -80,7 +80,8 @@ pub(super) fn end_with_parent() {
     }
 }
 
-/// Sends the conclusion so far to the parent. It is final if only unrequested work remains.
+/// Sends the conclusion so far to the parent process. `is_final` means that only work that the user did not
+/// request remains.
 pub(super) fn checkpoint(conclusion: Conclusion, is_final: bool) {
     if is_child() {
         send(&Message::Checkpoint { conclusion, is_final });
@@ -116,7 +117,8 @@ pub(super) fn supervised(
             process::exit(report::BAD_INPUT.into());
         });
     }
-    // No threads: each takes address space, which may be the very limit that has to be reported.
+    // The runtime starts no threads: each takes address space, which may be the very limit that has to be
+    // reported.
     let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build();
     let (Ok(runtime), Ok(mut command)) = (runtime, command()) else { return work() };
     command.args(env::args_os().skip(1)).stderr(Stdio::piped());
@@ -184,7 +186,7 @@ async fn watch(mut child: Child, advice: &str) -> Result<Conclusion, Diagnostic>
     })
 }
 
-/// The kind of reason and the words for a child that a signal ended.
+/// Explains why a signal ended a child: returns the kind of reason and a message.
 fn cause_of(status: ExitStatus, advice: &str) -> (&'static str, String) {
     const SIGINT: i32 = 2;
     const SIGKILL: i32 = 9;
@@ -203,10 +205,11 @@ fn cause_of(status: ExitStatus, advice: &str) -> (&'static str, String) {
     }
 }
 
-/// Linux sends the same SIGKILL for the hard limit on processor time as for lack of memory.
+/// Estimates whether the child used up its limit on processor time. This is needed because Linux sends the
+/// same SIGKILL for that hard limit as for lack of memory.
 fn used_all_processor_time() -> Option<bool> {
     const TICKS_PER_SECOND: u64 = 100;
-    /// The place of `cutime` and `cstime` among the fields after the program's name.
+    /// The index of `cutime`, which `cstime` follows, among the `stat` fields after the program's name.
     const CHILDREN_TIMES: usize = 13;
     let limits = std::fs::read_to_string("/proc/self/limits").ok()?;
     let seconds: u64 =

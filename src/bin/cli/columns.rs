@@ -2,7 +2,7 @@
 
 use super::say;
 
-/// Prints rows of equally many cells, and then an empty line.
+/// Prints rows with the same number of cells as aligned columns, followed by an empty line.
 pub(super) fn print_columns(lines: &[Vec<String>]) {
     // The letters of East Asian scripts take two columns.
     let width =

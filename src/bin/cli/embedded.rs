@@ -19,7 +19,7 @@ const PAGES: &[DirEntry<'_>] = &[
 /// Folders, each with the path at which it is served. A later file replaces an earlier one of the same path.
 pub static FOLDERS: &[(&str, Dir<'_>)] = &[
     ("/", include_dir!("$CARGO_MANIFEST_DIR/www")),
-    // After www/, which has an index.html of its own.
+    // This must come after www/, so that it replaces the index.html in that folder.
     ("/", Dir::new("", PAGES)),
     ("/q/", include_dir!("$CARGO_MANIFEST_DIR/q")),
     ("/pkg/", include_dir!("$PKG_FOLDER")),

@@ -18,7 +18,7 @@ use stdx::Phrase;
 
 use super::{modules, report, suggest};
 
-/// The name of an input that is a link.
+/// The name by which messages refer to an input that is a link.
 const LINK: &str = "the link";
 const DOCUMENT_BYTES_MAX: usize = 16 << 20;
 const EXPORT_BYTES_MAX: usize = 256 << 20;
@@ -44,7 +44,7 @@ pub struct Run {
     /// The input's name, for messages.
     pub name: String,
     pub scenario: Scenario,
-    /// The record of a link.
+    /// What a share link recorded about the original run, if the input was a link.
     pub recorded: Option<Recorded>,
     /// True if the input was only a protocol: a name, source code or a module.
     pub is_protocol: bool,
@@ -54,7 +54,8 @@ pub struct Run {
 }
 
 impl Argument {
-    /// A file wins over a built-in name, unless it is foreign, such as a program that is called `raft`.
+    /// Resolves an argument. A file takes precedence over a built-in name unless its kind is unknown, such as
+    /// an executable that is called `raft`.
     pub fn open(argument: &Path) -> Result<Self, Diagnostic> {
         let (name, file) = (argument.to_string_lossy(), Input::open(argument));
         if file.as_ref().is_ok_and(|input| input.kind() != Kind::Unknown) {
@@ -172,7 +173,8 @@ impl Text {
             }
             Kind::Sql => Ok(Run::new(&name, program::read_sql(&content).map_err(located)?, false)),
             Kind::Link | Kind::Export | Kind::Replay => {
-                // The user needs the text to answer a question about it.
+                // Include the link's SQL in the error, because the user needs it to answer a question about
+                // it.
                 let with_sql = |why: Phrase| match link::script_of(&content) {
                     Some(sql) => {
                         format!("{why}\n\nThe link has this SQL:\n\n{}", sql.trim_end()).into()
@@ -215,7 +217,8 @@ impl Run {
         valid.map_err(|error| vec![self.in_table(error)]).map(|()| self)
     }
 
-    /// A mistake in the table of designs, at its place if the run was read from a text.
+    /// Converts an error in the table of designs to a diagnostic, with its position if the run was read from
+    /// text.
     pub fn in_table(&self, TableError { error, is_in_source }: TableError) -> Diagnostic {
         if self.text.is_empty() {
             return format!("{}: {}", self.name, error.message).into();

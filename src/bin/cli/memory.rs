@@ -1,5 +1,5 @@
-//! The memory that a search may use: the limit given, or most of what the machine has free. A program that
-//! asks for more than it can have is ended at once, and what it had found out is lost.
+//! The memory limit of a search: the limit given, or most of the machine's free memory. Without it, the
+//! system would kill a process that asks for too much, and the results so far would be lost.
 
 use std::fs::read_to_string;
 use std::path::Path;
@@ -9,10 +9,10 @@ use rustix::process::{Resource, getrlimit};
 
 use super::report;
 
-/// One part in this many stays free, for reallocating a growing list and for printing the result.
+/// One `PARTS`-th of the memory is kept free, for reallocating a growing list and for printing the result.
 const PARTS: u64 = 5;
 
-/// The limits of the process, by their lines in `/proc/self/status`.
+/// The memory limits of the process in bytes, each with the line of `/proc/self/status` that it applies to.
 pub(super) struct MemoryLimit(Vec<(&'static str, u64)>);
 
 impl MemoryLimit {
@@ -31,7 +31,7 @@ impl MemoryLimit {
         })
     }
 
-    /// `None` if the status of the process does not tell its use of memory.
+    /// Computes the limits; `None` if `status` does not report the process's memory use.
     fn measured_by(status: &str, megabytes: Option<u64>) -> Option<Self> {
         row(status, "VmRSS:")?;
         let asked = megabytes.map(|megabytes| megabytes.saturating_mul(1_000_000));
@@ -46,12 +46,12 @@ impl MemoryLimit {
         Some(MemoryLimit(limits.collect()))
     }
 
-    /// The least of what may be used, in bytes.
+    /// The smallest of the limits, in bytes.
     pub fn bytes(&self) -> Option<u64> {
         self.0.iter().map(|(_, most)| *most).min()
     }
 
-    /// True if that much is in use.
+    /// True if the process's memory use has reached any of the limits.
     pub fn is_reached(&self) -> bool {
         let status = read_to_string("/proc/self/status").unwrap_or_default();
         self.0.iter().any(|(name, most)| {
@@ -61,9 +61,9 @@ impl MemoryLimit {
     }
 }
 
-/// A low estimate of the address space that the allocator has reserved and not handed out: mimalloc takes a
-/// gigabyte at once. Handed out are the pages in use, half as much again that is untouched, and a part for
-/// each thread.
+/// A low estimate of the address space that the allocator has reserved but not handed out (mimalloc reserves
+/// a gigabyte at once). The part handed out is estimated as the resident pages, half as much again for
+/// untouched pages, and a fixed amount per thread.
 fn reserve(status: &str) -> Option<u64> {
     const THREAD_BYTES: u64 = 12 << 20;
     let threads: u64 =
@@ -71,7 +71,7 @@ fn reserve(status: &str) -> Option<u64> {
     row(status, "VmData:")?.checked_sub(row(status, "VmRSS:")? / 2 * 3 + threads * THREAD_BYTES)
 }
 
-/// The most memory that the process has used, where the system tells.
+/// The peak memory use of the process, if the system reports it.
 pub(super) fn most_used() -> Option<u64> {
     row(&read_to_string("/proc/self/status").ok()?, "VmHWM:")
 }
@@ -92,7 +92,7 @@ fn available() -> Option<u64> {
     let number = |path: &Path| read_to_string(path).ok()?.trim().parse::<u64>().ok();
     let groups = read_to_string("/proc/self/cgroup").unwrap_or_default();
     let root = Path::new("/sys/fs/cgroup");
-    // Each group is within those above it.
+    // A cgroup is also bound by the limits of its ancestors.
     let own = groups.lines().filter_map(|line| line.strip_prefix("0::/")).flat_map(|group| {
         let fcgroup_v1s = Path::new(group).ancestors().map(|fcgroup_v1| root.join(fcgroup_v1));
         fcgroup_v1s

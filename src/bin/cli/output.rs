@@ -113,7 +113,8 @@ fn write(mut stream: impl Write, text: impl Display) {
     }
 }
 
-/// The reason why standard output is incomplete. A reader that has stopped, as `head` does, is none.
+/// The error that left standard output incomplete, if any. A reader that closed the pipe, as `head` does,
+/// does not count as an error.
 pub fn write_error() -> Option<&'static io::Error> {
     WRITE_ERROR.get().filter(|error| error.kind() != ErrorKind::BrokenPipe)
 }

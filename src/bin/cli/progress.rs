@@ -27,7 +27,7 @@ const INTERRUPTED: i32 = 130;
 /// How a search ended.
 pub(super) struct Waited {
     pub seconds: f64,
-    /// `None` if the search ended by itself, or at its limit of states or depth.
+    /// The interruption that ended the search; `None` if it finished or reached its limit of states or depth.
     pub ended_by: Option<Interruption>,
     /// The memory limit in bytes, if there was one.
     pub memory_most: Option<u64>,
@@ -45,17 +45,17 @@ pub(super) enum Interruption {
 
 /// The limits that are checked while a search runs.
 pub(super) struct Watch {
-    /// The most states.
+    /// The maximum number of states.
     pub states: u64,
-    /// True if states are counted as often as a walk goes through them.
+    /// True for random walks, which count a state again each time they pass through it.
     pub is_walk: bool,
     pub memory: MemoryLimit,
     pub deadline: Option<Instant>,
 }
 
 impl Watch {
-    /// Searches to the end, or until an interruption. `advance` goes on for about so many states, and returns
-    /// the counts while there is more to do.
+    /// Searches to the end, or until an interruption. `advance` searches about as many states as its argument
+    /// says, and returns the counts while there is more to do.
     pub fn wait_for(&self, advance: &mut dyn FnMut(u64) -> Option<Counts>) -> Waited {
         let Watch { states: most, is_walk, memory, deadline } = self;
         let (mut line, interrupted) = (ProgressLine::new(), interrupt_flag());

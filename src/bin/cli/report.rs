@@ -67,7 +67,8 @@ pub fn note(text: &str) {
     output::styled(NOTE, "note", &format!(": {text}"));
 }
 
-/// Prints the notes, and then the gaps that the verdict's own line will not state.
+/// Prints the caveats that are notes, and then, as warnings, those that make the result inconclusive and that
+/// the verdict line will not state.
 pub fn caveats(caveats: &[Caveat], conclusion: &Conclusion) {
     caveats
         .iter()
@@ -103,7 +104,7 @@ pub fn error(error: &Diagnostic) {
 fn render(level: Level<'_>, error: &Diagnostic) -> String {
     let mut group = Group::with_title(level.primary_title(shown(&error.message)));
     if let Some(Position { file, line, column, excerpt }) = error.position.as_deref() {
-        // One character for each, so that the column stays right.
+        // Replace each control character with exactly one character, so that the caret stays in its column.
         let visible =
             |c: char| if shown(&c.to_string()).len() > c.len_utf8() { '\u{fffd}' } else { c };
         let source: String = excerpt.chars().map(visible).collect();

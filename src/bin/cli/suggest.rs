@@ -18,7 +18,7 @@ pub fn unknown<'a>(noun: &str, word: &str, names: impl IntoIterator<Item = &'a s
 
 /// The most similar name, if any is similar enough.
 pub fn closest<'a>(word: &str, names: &[&'a str]) -> Option<&'a str> {
-    // `figure-8` and `figure-8.txt` mean `raft/figure-8`, too.
+    // Also compare the last path segment, so that `figure-8` and `figure-8.txt` suggest `raft/figure-8`.
     let last = |name: &str| name.rsplit('/').next().unwrap_or_default().to_owned();
     let word = word.strip_suffix(".txt").unwrap_or(word);
     let similarity = |name: &str| {

@@ -1,5 +1,5 @@
-//! The coordinator: it reads R replies, makes a version, brings it to W nodes,
-//! repairs who told less, and asks again, stand-ins too (Dynamo §4.5, §4.6, §5).
+//! The coordinator of an operation: it collects R replies, creates a version, writes it to W nodes, repairs
+//! stale replicas, and retransmits, also to stand-in nodes (Dynamo §4.5, §4.6, §5).
 
 use super::message::Message;
 use super::replica::{keep_hint, keep_own, on_versions};
@@ -12,15 +12,15 @@ use crate::model::operation::{self, Outcome, Text};
 use crate::protocol::{Answer, Context, Request};
 
 type Ctx<'a> = Context<'a, Quorum>;
-/// The answers of replicas, in the order of their coming.
+/// The versions that each replica replied with, in order of arrival.
 type Replies = Vec<(NodeId, Vec<Version>)>;
 
 fn sizes(context: &Ctx<'_>) -> Sizes {
     Sizes::of(context.node_count, context.settings)
 }
 
-/// A client asks. Every node coordinates reads; a put is for a node of the key's preference list,
-/// since only its own copy keeps its entry in the vectors from being used twice (Dynamo §6.4).
+/// Handles a client's request. Any node coordinates reads. A put needs a node of the key's preference list,
+/// since only its own copy of the key keeps it from using a version vector counter twice (Dynamo §6.4).
 pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
     let is_open = |operation: &Operation| {
         let asked = &operation.request;
@@ -42,10 +42,10 @@ pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
         let handed =
             || request.context.as_deref().and_then(|it| Stamp::read(it, context.node_count));
         let follows = if sizes.is_by_time {
-            // A timestamp comes from the clock alone.
+            // A timestamp depends only on the clock, so no read is needed first.
             Some(Vec::new())
         } else if sizes.is_handed_back {
-            // A client that has no context writes beside whatever there is.
+            // A put without a context supersedes nothing, and becomes a sibling of the existing versions.
             Some(handed().map(|stamp| Version { stamp, value: None }).into_iter().collect())
         } else if !context.enforces(rules::PUT_READS_FIRST) {
             Some(node.disk.data.get(request.operation.key()).cloned().unwrap_or_default())
@@ -60,7 +60,7 @@ pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
     begin_read(context, node, request);
 }
 
-/// A new operation, which has heard from nobody.
+/// Creates an operation in its read phase, with no replies yet.
 fn begin(node: &mut Node, request: &Request) -> Operation {
     node.begun += 1;
     Operation {
@@ -73,7 +73,7 @@ fn begin(node: &mut Node, request: &Request) -> Operation {
     }
 }
 
-/// Asks the key's nodes what they hold, itself first where it is one.
+/// Starts an operation by reading the key from the nodes of its preference list, which may include this node.
 fn begin_read(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
     let mut operation = begin(node, request);
     let homes = sizes(context).homes(request.operation.key());
@@ -83,7 +83,7 @@ fn begin_read(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
     go_on_with(context, node, operation);
 }
 
-/// Asks these nodes; this one answers at once.
+/// Sends a `Read` to each node of `whom`. If this node is among them, it adds its own reply directly.
 fn ask(
     context: &mut Ctx<'_>,
     node: &Node,
@@ -101,7 +101,7 @@ fn ask(
     }
 }
 
-/// An answer to a read. Answers to phases that are over come to nobody.
+/// Handles a `ReadReply`. A reply to a phase that has ended is ignored.
 pub fn on_read_reply(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -119,8 +119,8 @@ pub fn on_read_reply(
     go_on_with(context, node, operation);
 }
 
-/// A node has the version, for itself or as a stand-in. So that W nodes have it whatever is handed
-/// off, a home counts once, and so does a holder.
+/// Handles a `WriteReply`: `from` stores the version, for itself or as a stand-in for `home`. Each home and
+/// each holder counts only once, so that W distinct nodes have the version even after hinted handoff.
 pub fn on_write_reply(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -141,7 +141,7 @@ pub fn on_write_reply(
     go_on_with(context, node, operation);
 }
 
-/// A node has what was found, or more.
+/// Records in `replies` that node `who` now has the versions in `found`, or newer ones.
 fn has_now(replies: &mut Replies, who: NodeId, found: &[Version]) {
     match replies.iter_mut().find(|(other, _)| *other == who) {
         Some((_, told)) => found.iter().for_each(|version| add(told, version)),
@@ -154,7 +154,7 @@ fn take(node: &mut Node, round: Round) -> Option<Operation> {
     Some(node.operations.remove(place))
 }
 
-/// Ends the operation's phase where enough nodes have answered; else it goes on waiting.
+/// Ends the operation's phase if enough nodes have replied; otherwise the operation keeps waiting.
 fn go_on_with(context: &mut Ctx<'_>, node: &mut Node, mut operation: Operation) {
     let sizes = sizes(context);
     let homes = sizes.homes(operation.request.operation.key());
@@ -185,7 +185,8 @@ fn go_on_with(context: &mut Ctx<'_>, node: &mut Node, mut operation: Operation) 
                 let versions = vec![version.clone()];
                 answer(context, node, &operation, versions, Outcome::Done);
             }
-            // With hints there is a place for every replica; without, it is left to repair.
+            // With hints, keep going until each replica's copy is stored somewhere. Without them, read repair
+            // fills the gaps.
             if (sizes.is_sloppy || sizes.keeps_hints) && have < homes.len() {
                 return wait(context, node, operation);
             }
@@ -212,7 +213,8 @@ fn wait(context: &mut Ctx<'_>, node: &mut Node, mut operation: Operation) {
     node.operations.insert(place, operation);
 }
 
-/// Enough have answered.
+/// Ends the read phase once enough replicas have replied: starts the write of a put, or answers a get, if
+/// necessary after a write-back.
 fn finish_read(context: &mut Ctx<'_>, node: &mut Node, mut operation: Operation, replies: Replies) {
     let mut found = newest(&replies);
     if let Some((_, last)) = replies.last()
@@ -237,7 +239,7 @@ fn finish_read(context: &mut Ctx<'_>, node: &mut Node, mut operation: Operation,
     answer_read(context, node, operation, found, replies);
 }
 
-/// Brings what was found to the nodes that have answered with less, itself among them.
+/// Writes the versions that a read found back to the nodes whose replies lacked them, including this node.
 fn write_back(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -275,7 +277,7 @@ fn answer_read(
     go_on_with(context, node, operation);
 }
 
-/// All that was told, without what something else told supersedes.
+/// The versions in the replies that no other version in them supersedes.
 fn newest(replies: &Replies) -> Vec<Version> {
     let mut newest = Vec::new();
     for version in replies.iter().flat_map(|(_, versions)| versions) {
@@ -284,7 +286,7 @@ fn newest(replies: &Replies) -> Vec<Version> {
     newest
 }
 
-/// Sends all that is known to the key's nodes that told less.
+/// Read repair: sends the newest versions among the replies to those of the key's replicas that lack them.
 fn repair(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -307,9 +309,9 @@ fn repair(
     }
 }
 
-/// Makes the version of a put that follows these, and sends it to the key's nodes. What this node took in
-/// since it asked, of another put that it coordinates or from elsewhere, is followed by nothing: neither
-/// put knew of the other.
+/// Creates a put's version so that it supersedes `found`, and sends it to the key's replicas. It does not
+/// supersede versions that this node has stored since the read, from another put that it coordinates or from
+/// elsewhere, because neither put knew of the other.
 fn begin_write(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -328,7 +330,7 @@ fn begin_write(
     };
     let value = match &operation.request.operation {
         operation::Operation::Put { value, .. } => Some(value.clone()),
-        // The world lets nobody ask for anything else that writes.
+        // The simulator allows no other writing operation here than a delete, which writes a tombstone.
         _ => None,
     };
     let version = Version { stamp, value };
@@ -343,7 +345,7 @@ fn begin_write(
     go_on_with(context, node, operation);
 }
 
-/// The puts of all these versions, and those before them.
+/// Merges the version vectors of `versions` into the set of all puts that they cover.
 fn merged(context: &mut Ctx<'_>, versions: &[Version]) -> Puts {
     let mut puts = Puts::default();
     for (place, version) in versions.iter().enumerate() {
@@ -354,8 +356,8 @@ fn merged(context: &mut Ctx<'_>, versions: &[Version]) -> Puts {
     puts
 }
 
-/// A vector above those of all that it follows. Its own entry counts on from all that this node holds: no
-/// two puts have the same.
+/// The version vector of a new put, which dominates those of `follows`. This node's counter also exceeds its
+/// counters in `held`, so that no two puts get the same one.
 fn next_vector(context: &mut Ctx<'_>, follows: &[Version], held: &[Version]) -> Stamp {
     let mut puts = merged(context, follows);
     if context.enforces(rules::OWN_ENTRY_INCREMENTED) {
@@ -376,14 +378,14 @@ fn answer(
     let sizes = sizes(context);
     let is_handed = sizes.is_handed_back && !sizes.is_by_time;
     let handed = is_handed.then(|| merged(context, &versions).stamp().to_string().into());
-    // Replicas share no order in which the answer would have a place.
+    // The replicas share no total order of operations, so the answer has no position in one.
     let answer = Answer::Done { outcome, as_of: 0 };
     context.reply_with(&operation.request, answer, handed);
     let request = operation.request.clone();
     node.answered = Some(Answered { number: operation.number, request, versions });
 }
 
-/// Nothing to ask again where no operation is open.
+/// Stops the retransmission timer if no operation is open.
 fn rest(context: &mut Ctx<'_>, node: &Node) {
     if node.operations.is_empty() {
         context.disarm(RETRANSMIT);
@@ -395,7 +397,8 @@ fn arm(context: &mut Ctx<'_>) {
     context.arm(RETRANSMIT, wait_ms, wait_ms);
 }
 
-/// Messages or answers may be lost, and nodes down: asks again whoever has not answered.
+/// Handles the retransmission timer: resends requests to the nodes that have not replied, since messages may
+/// be lost and nodes may be down.
 pub fn on_retransmit_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     for mut operation in std::mem::take(&mut node.operations) {
         if operation.is_young {
@@ -410,13 +413,14 @@ pub fn on_retransmit_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     }
 }
 
-/// True if the operation goes on; it does until it is answered.
+/// Resends an operation's outstanding requests. Returns true if the operation stays open, which it does until
+/// its client has been answered.
 fn ask_again(context: &mut Ctx<'_>, node: &mut Node, operation: &mut Operation) -> bool {
     let sizes = sizes(context);
     let (round, key) = (operation.round, operation.request.operation.key().clone());
     let mut stand_ins = if sizes.is_sloppy { sizes.stand_ins(&key) } else { Vec::new() };
     if !stand_ins.is_empty() {
-        // One that does not answer either is passed over the next time.
+        // Rotate the stand-ins, so that one that does not reply either is skipped on the next attempt.
         let places = operation.tries as usize % stand_ins.len();
         stand_ins.rotate_left(places);
     }
@@ -452,7 +456,7 @@ fn ask_again(context: &mut Ctx<'_>, node: &mut Node, operation: &mut Operation) 
         }
         Phase::WritingBack { found, replies } => {
             missing.retain(|home| replies.iter().all(|(who, _)| who != home));
-            // Of the others each may be the one that makes them enough.
+            // Also write back to the replicas that have not replied: any of them may complete the quorum.
             replies.extend(missing.into_iter().map(|home| (home, Vec::new())));
             write_back(context, node, (round, &key), found, replies);
             true

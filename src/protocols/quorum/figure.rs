@@ -16,11 +16,11 @@ use stdx::{Phrase, Say, phrase};
 
 type Seen<'a> = Observation<'a, Quorum>;
 
-/// The kind of `Message::Read`.
+/// The index of `Message::Read` among the message kinds.
 const READ: u8 = 0;
-/// The kind of `Message::ReadReply`.
+/// The index of `Message::ReadReply` among the message kinds.
 const READ_REPLY: u8 = 1;
-/// The kind of `Message::Write`.
+/// The index of `Message::Write` among the message kinds.
 const WRITE: u8 = 2;
 
 pub fn node_picture(local: &LocalState<'_, Quorum>) -> NodePicture {
@@ -85,7 +85,8 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         figure.tiles.push(copies::replica(id, role, parts::table(size, rows), &rounds));
     }
     let mut quorums = copies::quorums(&rounds, sizes.n);
-    // A write begins with a read. The quorums of two writes must not pass for the two phases of one.
+    // A put begins with a read. Name both quorums, so that those of two different puts are not mistaken for
+    // the two phases of one.
     if let ([Some(write), Some(read)], [Some(written), Some(asked)]) =
         (&mut quorums, copies::compared(&rounds))
         && !asked.operation.is_read()
@@ -98,11 +99,11 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         None => !rounds.iter().any(|round| round.is_open && round.reads),
     };
     if is_answered {
-        // Nobody waits for further answers.
+        // No read is waiting for further replies, so draw the remaining read requests as background traffic.
         figure.kind(READ).is_background = true;
     }
-    // The member that the two quorums share is told why there must be one. A sloppy quorum has members
-    // beyond the N replicas, and meets another only by luck.
+    // Label the node in both quorums with the reason why they must overlap. A sloppy quorum has members
+    // beyond the N replicas, and overlaps another only by luck.
     let is_replica = |member: &u16| {
         let homes = rounds.first().map(|round| sizes.homes(round.operation.key()));
         homes.is_some_and(|homes| homes.contains(&NodeId(*member)))
@@ -115,7 +116,7 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         let (title, text) = ("in both, because".into(), "R + W > N".into());
         read.overlap = Some(Overlap { title, text });
     }
-    // While a read is open, the write quorum's outline says all that the write's messages would.
+    // While a read is open, hide the write's messages: the write quorum's outline gives the same information.
     let is_reading =
         rounds.first().is_some_and(|it| it.is_open && it.operation.is_read() && it.reads);
     let mut figure = arrows::with_all(figure, seen);
@@ -126,7 +127,7 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
                 && has(it.to)
                 && (has(it.from) || it.message_kind != Some(READ)))
         });
-        // Nor does a question that was lost matter, once enough answers are on their way.
+        // Also hide a lost read request, which does not matter once enough replies are on their way.
         figure.traces.retain(|it| {
             !(is_answered && it.kind == TraceKind::Lost && it.message_kind == Some(READ))
         });
@@ -137,7 +138,7 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     figure
 }
 
-/// Marks the copies of a write that are still on their way, though its client has the answer.
+/// Labels as late the messages of a write that are still in flight although its client has been answered.
 fn add_late_writes(figure: &mut Picture, seen: &Seen<'_>, rounds: &[Round<'_>]) -> Option<()> {
     let mut writes = rounds.iter().filter(|round| !round.reads);
     let write = writes.next().filter(|round| !round.is_open)?;
@@ -154,8 +155,8 @@ fn add_late_writes(figure: &mut Picture, seen: &Seen<'_>, rounds: &[Round<'_>]) 
     Some(())
 }
 
-/// Widens the group of an open read by the replica whose reply would complete its quorum: the quorums meet
-/// when that replica answers, not when the answer arrives. `None` if there is no such replica.
+/// Adds to the drawn quorum of an open read the replica whose reply would complete it, because the quorums
+/// overlap when that replica replies, not when the reply arrives. `None` if there is no such replica.
 fn add_replier(
     figure: &mut Picture,
     read_quorum: &mut Option<Group>,
@@ -212,7 +213,7 @@ fn label_reply<'a>(
     Some(())
 }
 
-/// The versions of a key at a node, as one value.
+/// The versions of a key at a node, combined into one displayed value.
 fn siblings(picture: &NodePicture, key: &str) -> Option<StoredValue> {
     let first = picture.value(key)?;
     let versions = || picture.values.iter().filter(|value| value.index == first.index);
@@ -252,7 +253,7 @@ fn copy(seen: &Seen<'_>, sizes: &Sizes, id: NodeId, picture: &NodePicture, key: 
     cell
 }
 
-/// The present round of an operation. The round is open until the client has its answer.
+/// The current round of an operation. The round is open until the client has its answer.
 fn round_of<'a>(id: NodeId, operation: &'a Operation, sizes: &Sizes) -> Round<'a> {
     let (reads, needed, is_open) = match &operation.phase {
         Phase::Reading(_) | Phase::WritingBack { .. } => (true, sizes.r, true),
@@ -272,7 +273,7 @@ fn round_of<'a>(id: NodeId, operation: &'a Operation, sizes: &Sizes) -> Round<'a
     Round { answered_by, is_open, ..round }
 }
 
-/// The open rounds, then those that ended with an answer to the client, from the latest back.
+/// The open rounds, followed by those that ended with an answer to the client, latest first.
 fn rounds<'a>(seen: &Seen<'a>, sizes: &Sizes) -> Vec<Round<'a>> {
     let open_at = |step: &Seen<'a>, id| {
         let operations = step.node(id).map_or(&[][..], |node| &node.operations);
@@ -292,7 +293,7 @@ fn rounds<'a>(seen: &Seen<'a>, sizes: &Sizes) -> Vec<Round<'a>> {
         let needed = if reads { sizes.r } else { sizes.w };
         let (round, last_answer) = match waited {
             Some(round) => (round, after.received(id).map(|(from, _)| from)),
-            // Without a wait, the coordinator's own copy was enough.
+            // If the operation never waited, the coordinator's own copy was a quorum.
             None => (Round::new(id, number, operation, reads, needed), Some(id)),
         };
         rounds.push(round.ended(last_answer, seen.has_crashed_since(id, &after)));

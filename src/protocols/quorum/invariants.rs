@@ -1,12 +1,12 @@
-//! Invariants of all replicas together, checked after every action against history variables
-//! that no handler sees; each violation says in words why it is one.
+//! Invariants over all replicas, checked after every action against history variables that no handler can
+//! read. Each violation comes with an explanation.
 //!
-//! With version vectors the checkers do not believe the vectors. They write down which versions each
-//! coordinator knew of when it made another, and take a version to supersede just those and what
-//! those supersede. With timestamps the greater one supersedes: that is all that is promised.
+//! The checks do not trust the version vectors. They record which versions a coordinator knew of when it
+//! created another, and take a version to supersede exactly those and what those supersede. With timestamps
+//! the greater one supersedes, which is all that the protocol guarantees.
 //!
-//! An operation is taken to last from the moment its coordinator gets the request to the moment its
-//! answer leaves, which is within the time that the client waits.
+//! An operation is taken to last from the moment its coordinator gets the request to the moment its answer
+//! leaves, which is within the time that the client waits.
 
 use super::Quorum;
 use super::ring::Sizes;
@@ -26,7 +26,7 @@ const VERSIONS_GROW: u8 = 4;
 const ONE_VALUE_PER_VERSION: u8 = 5;
 const HINT_NEVER_LOST: u8 = 6;
 
-/// All invariants, in the order of the numbers above.
+/// All invariants; the constants above are indexes into this list.
 pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "reads-see-completed-puts",
@@ -72,25 +72,26 @@ pub const INVARIANTS: &[Invariant] = &[
     },
 ];
 
-/// A version by number, in the order in which the checkers met them.
+/// A number that identifies a version, assigned in the order in which the checks first saw the versions.
 type Number = u32;
 
-/// History variables.
+/// History variables: facts about the run so far, recorded for the invariant checks.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Ghost {
-    /// All versions of each key.
+    /// The number assigned to each version of each key.
     numbers: SortedMap<(Text, Version), Number>,
-    /// For each, by number, the versions that its coordinator knew of, and those before them.
+    /// For each version, by number: the versions that its coordinator knew of, and all that those supersede.
     before: Vec<SortedSet<Number>>,
-    /// The content of each disk when it was last looked at.
+    /// The content of each disk at the previous check.
     disks: SortedMap<NodeId, Disk>,
     /// The first value seen on a disk for each stamp.
     values: SortedMap<(Text, Stamp), Option<Text>>,
-    /// For each operation under way, by coordinator and number: what was completed when it began.
+    /// For each operation in progress, by coordinator and number: the writes that had completed when it
+    /// began.
     begun: SortedMap<(NodeId, u32), Vec<Version>>,
-    /// The operation whose version was the last that a coordinator made.
+    /// For each coordinator, the number of the operation for which it last created a version.
     made: SortedMap<NodeId, u32>,
-    /// Answers that coordinators have given while their disks are held: nobody was told of them yet.
+    /// Answers that have not left their coordinator yet, because its disk writes are being held back.
     withheld: Vec<(NodeId, Answered)>,
     /// For each key the acknowledged puts that no other acknowledged one supersedes.
     completed: SortedMap<Text, Vec<Version>>,
@@ -106,7 +107,8 @@ impl Ghost {
         number
     }
 
-    /// True if a version is the other or supersedes it in truth.
+    /// True if `version` equals `older` or supersedes it, judged by the recorded history rather than by
+    /// vectors.
     fn supersedes(&self, key: &Text, version: &Version, older: &Version) -> bool {
         if version == older {
             return true;
@@ -121,7 +123,7 @@ impl Ghost {
         }
     }
 
-    /// The versions that a client had met whose context this is.
+    /// The versions of `key` that a client's context covers, and that the client has therefore seen.
     fn seen_by(&self, key: &Text, context: &[Version]) -> Vec<Version> {
         let is_met = |stamp: &Stamp| context.iter().any(|context| context.stamp.covers(stamp));
         let all = self.values.iter().filter(|((of, stamp), _)| of == key && is_met(stamp));
@@ -136,7 +138,7 @@ impl Ghost {
 
 type Report<'a> = &'a mut dyn FnMut(u8, Phrase);
 
-/// Looks at the cluster after `touched` changed.
+/// Updates the history variables and checks the invariants after an event at node `touched`.
 pub fn observe(
     ghost: &mut Ghost,
     cluster: &Cluster<'_, Quorum>,
@@ -203,7 +205,7 @@ fn check_operations(
         ghost.withheld.push((id, answered.clone()));
     }
     release(ghost, cluster, id, node);
-    // An answered operation needs its beginning no more.
+    // Once an operation is answered, the record of what had completed when it began is no longer needed.
     let is_open = |number: u32| {
         node.operations.iter().any(|open| {
             open.number == number
@@ -222,13 +224,14 @@ fn completed(ghost: &Ghost, key: &Text) -> Vec<Version> {
     ghost.completed.get(key).cloned().unwrap_or_default()
 }
 
-/// The writes completed when the operation began; one that needs nobody else began just now.
+/// The writes of `key` that had completed when an operation began. An operation without a record needed no
+/// other node and began in this action, so it gets the writes that have completed by now.
 fn floor(ghost: &Ghost, id: NodeId, number: u32, key: &Text) -> Vec<Version> {
     let begun = ghost.begun.get(&(id, number)).cloned();
     begun.unwrap_or_else(|| completed(ghost, key))
 }
 
-/// True if replicas may have given a version up.
+/// True if `version` is a tombstone that replicas may have discarded.
 fn is_reaped(sizes: Sizes, version: &Version) -> bool {
     sizes.reaps && version.value.is_none()
 }
@@ -245,7 +248,7 @@ fn check_floor(
     if sizes.is_sloppy {
         return;
     }
-    // A tombstone that was given up is missed by nobody who finds nothing older.
+    // Missing a discarded tombstone is not a violation, as long as no older version was found instead.
     let is_over = |missed: &Version| {
         is_reaped(sizes, missed) && !found.iter().any(|it| ghost.supersedes(key, missed, it))
     };
@@ -259,7 +262,8 @@ fn check_floor(
     }
 }
 
-/// A put has its version: with vectors it must be above all that was known and completed.
+/// Checks the version just created for a put. With version vectors, it must supersede all versions that the
+/// coordinator knew of and all completed writes.
 fn check_made(ghost: &mut Ghost, sizes: Sizes, id: NodeId, made: &Made, report: Report<'_>) {
     let Made { key, version, follows, .. } = made;
     let number = ghost.number(key, version);
@@ -297,7 +301,7 @@ fn check_made(ghost: &mut Ghost, sizes: Sizes, id: NodeId, made: &Made, report: 
             ),
         );
     }
-    // The version that a client has read may be of any age.
+    // A client's context may come from an arbitrarily old read, so it need not cover the completed writes.
     if sizes.is_handed_back {
         return;
     }
@@ -327,11 +331,12 @@ fn check_made(ghost: &mut Ghost, sizes: Sizes, id: NodeId, made: &Made, report: 
     check_floor(ghost, sizes, key, &floor, follows, &words, report);
 }
 
-/// An answer leaves a node when what it wrote before is on its disk, and counts from then on.
+/// Counts the writes that a node has answered as completed, once its earlier writes are on disk. Only then do
+/// its answers leave the node.
 fn release(ghost: &mut Ghost, cluster: &Cluster<'_, Quorum>, id: NodeId, node: &Node) {
     let (withheld, others): (Vec<_>, Vec<_>) =
         std::mem::take(&mut ghost.withheld).into_iter().partition(|(coordinator, _)| {
-            // A node's disk is behind its memory only while it is held.
+            // A node's disk differs from its state in memory only while its writes are being held back.
             *coordinator == id && *cluster.disk(id) == node.disk
         });
     ghost.withheld = others;
@@ -348,7 +353,8 @@ fn release(ghost: &mut Ghost, cluster: &Cluster<'_, Quorum>, id: NodeId, node: &
     }
 }
 
-/// Compares a disk with what it was. Only what is on it counts: no more was told to anyone.
+/// Compares a node's disk with its content at the previous check. Only data on disk counts, because nothing
+/// else has been revealed to other nodes or clients.
 fn check_disk(ghost: &mut Ghost, cluster: &Cluster<'_, Quorum>, id: NodeId, report: Report<'_>) {
     let sizes = Sizes::of(cluster.node_count(), cluster.settings);
     let now = cluster.disk(id);

@@ -1,5 +1,5 @@
-//! Messages between nodes: reads and writes with their answers, repairs, and what stand-ins are
-//! given and hand off (Dynamo §4.5, §4.6, §5).
+//! Messages between nodes: reads and writes with their replies, read repair, and hinted handoff (Dynamo §4.5,
+//! §4.6, §5).
 
 use super::state::Round;
 use super::version::{Stamp, Version, stamps, value_words, values};
@@ -12,75 +12,77 @@ use stdx::{Phrase, phrase};
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// "What do you hold?"
+    /// A coordinator's request for the versions that a replica holds of a key.
     Read {
-        /// The phase that asks.
+        /// The coordinator's phase that sent the request; the reply echoes it.
         round: Round,
         /// The key asked about.
         key: Text,
     },
     /// The answer to `Read`.
     ReadReply {
-        /// The phase answered.
+        /// The `round` of the request that this message answers.
         round: Round,
         /// The versions that the node holds: none, one, or siblings.
         versions: Vec<Version>,
     },
-    /// "Keep this."
+    /// A coordinator's request that a replica store a new version.
     Write {
-        /// The phase that asks.
+        /// The coordinator's phase that sent the request; the reply echoes it.
         round: Round,
         /// The key.
         key: Text,
         /// The new version.
         version: Version,
     },
-    /// "Keep this in the place of another node."
+    /// A request that a stand-in store a version on behalf of a replica that does not respond.
     Hint {
-        /// The phase that asks.
+        /// The coordinator's phase that sent the request; the reply echoes it.
         round: Round,
         /// The key.
         key: Text,
         /// The new version.
         version: Version,
-        /// The node that it belongs to.
+        /// The replica for which the version is intended.
         home: NodeId,
     },
-    /// The answer to `Write`, `WriteBack` and `Hint`: it is kept, or something newer is.
+    /// The answer to `Write`, `WriteBack` and `Hint`: the sender has stored the version, or has a newer one.
     WriteReply {
-        /// The phase answered.
+        /// The `round` of the request that this message answers.
         round: Round,
-        /// For whom it is kept: the node that answers, or the one it stands in for.
+        /// The replica for which the version is stored: the sender itself, or the node that it stands in for.
         home: NodeId,
     },
-    /// "You told less than others": a coordinator heals a replica after a read.
+    /// Read repair: after a read, the coordinator updates a replica whose reply was stale.
     Repair {
         /// The key.
         key: Text,
-        /// All that the read found.
+        /// The newest versions that the read found.
         versions: Vec<Version>,
     },
-    /// A stand-in brings home what it kept.
+    /// Hinted handoff: a stand-in delivers the versions that it kept to the replica for which they were
+    /// intended.
     HandOff {
         /// The key.
         key: Text,
-        /// The versions that it kept.
+        /// The versions that the stand-in kept.
         versions: Vec<Version>,
     },
-    /// The home has it now: the hint may go.
+    /// The answer to `HandOff`: the intended replica now has the versions, so the stand-in may delete its
+    /// hint.
     HandOffReply {
         /// The key.
         key: Text,
         /// The stamps of what was handed off.
         stamps: Vec<Stamp>,
     },
-    /// "Keep this, before I answer": a coordinator heals a replica during a read.
+    /// Blocking read repair: the coordinator updates a stale replica before it answers the read.
     WriteBack {
-        /// The phase that asks.
+        /// The coordinator's phase that sent the request; the reply echoes it.
         round: Round,
         /// The key.
         key: Text,
-        /// All that the read found.
+        /// The versions that the read found.
         versions: Vec<Version>,
     },
 }
@@ -99,7 +101,7 @@ pub const KINDS: &[MessageKind] = &[
 ];
 
 impl Message {
-    /// The version that the message carries.
+    /// The greatest `Stamp::period` of the versions that the message carries; 0 if it carries none.
     pub(super) fn period(&self) -> u64 {
         let newest = |versions: &[Version]| versions.iter().map(|it| it.stamp.period()).max();
         match self {
@@ -129,7 +131,7 @@ impl Message {
         }
     }
 
-    /// The message in words.
+    /// The text on the message's arrow, and its details.
     pub fn label(&self) -> MessageLabel {
         let (short, fields) = match self {
             Message::Read { round, key } => {

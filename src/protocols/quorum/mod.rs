@@ -1,50 +1,49 @@
 //! Quorum replication with N, R and W, in the manner of Dynamo.
 //!
-//! **Problem.** Keep N copies of each key so that clients are answered although some nodes are down
-//! or slow, and choose how many of them each answer waits for: few for speed, many for freshness.
+//! **Problem.** Keep N copies of each key so that clients are answered although some nodes are down or slow,
+//! and choose how many of them each answer waits for: few for speed, many for freshness.
 //!
-//! **Roles.** All nodes form a ring, and each key has N *homes* on it, its preference list
-//! ([`ring`]). A home is a *replica*. Any node *coordinates* gets, any home coordinates puts and
-//! deletes, several at a time. With sloppy quorums the nodes after the homes *stand in* for those
-//! that do not answer.
+//! **Roles.** All nodes form a ring, and each key has N *homes* on it, its preference list ([`ring`]). A home
+//! is a *replica*. Any node *coordinates* gets, any home coordinates puts and deletes, several at a time.
+//! With sloppy quorums the nodes after the homes *stand in* for those that do not answer.
 //!
-//! **Phases.** [`coordinator`]: a get asks all homes, waits for R replies, answers with the newest
-//! versions among them, and *repairs* whoever told less. A put makes a version, sends it to all
-//! homes, and is answered when W nodes have it. [`replica`] keeps what is newer, and *hands off*
-//! what it keeps for others. The coordinator itself is one of the R or W where it is a home.
+//! **Phases.** [`coordinator`]: a get asks all homes, waits for R replies, answers with the newest versions
+//! among them, and *repairs* the homes whose replies were stale. A put creates a version, sends it to all
+//! homes, and is answered when W nodes have it. A [`replica`] keeps the newer versions, and *hands off* those
+//! that it keeps for other nodes. The coordinator counts towards R or W if it is a home.
 //!
-//! **Which version is newer** ([`version`]) is a setting. *Last writer wins*: the coordinator stamps
-//! the put with its own clock, and the greatest timestamp stays, even where its clock is wrong.
-//! *Version vectors*: a put supersedes the versions that its vector covers; of versions that do not
-//! cover each other all stay, as *siblings*, and a get answers with all values. Two puts at once through
-//! one coordinator are siblings too: a *dot* sets the second apart.
+//! **Which version is newer** ([`version`]) is a setting. *Last writer wins*: the coordinator stamps the put
+//! with its own clock, and the greatest timestamp wins, even if that clock is wrong. *Version vectors*: a put
+//! supersedes the versions that its vector covers. Versions that do not cover each other are all kept, as
+//! *siblings*, and a get answers with all their values. Two concurrent puts through one coordinator are
+//! siblings too: a *dot* distinguishes the second.
 //!
-//! **What a put supersedes** is its *context*. In the paper a client hands back the one of its last get;
-//! then nothing is overwritten that it has not seen. Or the coordinator reads first in its place: a put
-//! supersedes what R replies told, among it all that was completed before, and a client that wrote from
-//! an older answer overwrites what it never saw: the lost update.
+//! **What a put supersedes** is its *context*. In the paper a client passes back the context of its last get,
+//! so nothing is overwritten that it has not seen. Alternatively the coordinator reads first on the client's
+//! behalf. A put then supersedes the versions in R replies, which include all puts completed before it, and a
+//! client that wrote on the basis of an older answer overwrites what it never saw: a lost update.
 //!
-//! **Why it is safe**, in one breath: with R + W > N every R homes share one with every W, replicas
-//! only go up, so a read meets each put that was completed before it, or one that supersedes it.
-//! That is all: two reads during a put may see the new value and then the old one, unless a get brings
-//! what it found to R homes before it answers, and 2R > N; timestamps lose puts; and stand-ins need not
-//! meet anyone. Each sentence that this needs is one of [`rules::RULES`].
+//! **Why it is safe.** With R + W > N, any R homes overlap any W homes, and a replica never goes back to an
+//! older version. So a read sees each put that was completed before it, or one that supersedes it. Nothing
+//! more is guaranteed: two reads during a put may see the new value and then the old one, unless a get writes
+//! what it found to R homes before it answers and 2R > N; timestamps lose puts; and a quorum with stand-ins
+//! need not overlap any other. Each condition that this argument needs is one of [`rules::RULES`].
 //!
-//! **Deletes** leave a tombstone. A setting gives it up after a time, and with it all that the replica
-//! knew of the key, the count of its own puts too: a copy that comes back later is older or newer than
-//! what was written since by accident alone.
+//! **Deletes** leave a tombstone. A setting discards it after a time, and with it all that the replica knew
+//! of the key, including the count of its own puts. Whether a copy that reappears later counts as older or
+//! newer than what was written since is then a matter of chance.
 //!
-//! **A put that a client repeats** is another put, with another version: nobody remembers sessions.
-//! An unanswered put may have reached some replicas, and then a later read may find and spread it.
+//! **A put that a client repeats** is another put, with another version, because no node keeps sessions. An
+//! unanswered put may have reached some replicas, and then a later read may find and spread it.
 //!
-//! **Left out.** Virtual nodes, joining and leaving, gossip about who is up (a node is taken to be
-//! down while it does not answer), Merkle trees between replicas, and truncated vectors.
+//! **Left out.** Virtual nodes, joining and leaving, gossip about who is up (a node is taken to be down while
+//! it does not answer), Merkle trees between replicas, and truncated vectors.
 //!
-//! **Source.** DeCandia et al., *Dynamo: Amazon's Highly Available Key-value Store*, SOSP 2007;
-//! Gifford, *Weighted Voting for Replicated Data*, SOSP 1979, for R + W > N; Parker et al.,
-//! *Detection of Mutual Inconsistency in Distributed Systems*, IEEE TSE 1983, for version vectors;
-//! Preguiça et al., *Dotted Version Vectors*, arXiv 1011.5808, 2010. Hints that do not count and repair
-//! before the answer are Cassandra's; tombstones that are given up Riak's and Cassandra's.
+//! **Source.** DeCandia et al., *Dynamo: Amazon's Highly Available Key-value Store*, SOSP 2007; Gifford,
+//! *Weighted Voting for Replicated Data*, SOSP 1979, for R + W > N; Parker et al., *Detection of Mutual
+//! Inconsistency in Distributed Systems*, IEEE TSE 1983, for version vectors; Preguiça et al., *Dotted
+//! Version Vectors*, arXiv 1011.5808, 2010. Hints that do not count towards W and repair before the answer
+//! come from Cassandra; expiring tombstones come from Riak and Cassandra.
 
 mod coordinator;
 mod figure;
@@ -77,14 +76,14 @@ use consistency::Model;
 use ring::Sizes;
 use stdx::{Phrase, phrase};
 
-/// A coordinator asks again whoever has not answered.
+/// The timer on which a coordinator resends its requests to the nodes that have not replied.
 pub const RETRANSMIT: TimerId = TimerId(0);
-/// A stand-in tries to hand its hints off.
+/// The timer on which a stand-in tries to hand its hints off to their intended replicas.
 pub const HAND_OFF: TimerId = TimerId(1);
-/// A replica gives up tombstones that it has kept for long enough.
+/// The timer on which a replica discards expired tombstones.
 pub const REAP: TimerId = TimerId(2);
 
-/// The protocol; all that varies is in the scenario's rules and settings.
+/// The quorum protocol. It has no fields: the scenario's rules and settings configure it.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Quorum;
 
@@ -118,8 +117,9 @@ static DESCRIPTOR: Descriptor = Descriptor {
     operations: &[GET, PUT, DELETE],
 };
 
-/// Replicas compare timestamps and store values; but siblings are told side by side, as another value.
-/// Replicas are not alike: each key has its own on the ring, and the higher name breaks a tie.
+/// Symmetry reduction over written values. Replicas compare timestamps and only store values, but siblings
+/// are returned side by side, which forms a new value. Replicas are not symmetric: each key has its own on
+/// the ring, and the higher node id breaks ties.
 struct Values;
 
 impl Symmetry<Quorum> for Values {
@@ -215,18 +215,18 @@ impl Protocol for Quorum {
     }
 
     fn waits_for_disk(&self, message: &Message, rules: RuleSet) -> bool {
-        // A read depends on nothing that was written; all else tells of versions, which must not
-        // be forgotten: their stamps could be given away again.
+        // A read request depends on no write. All other messages reveal versions, which a crash must not lose
+        // afterwards, or their stamps could be issued again.
         !matches!(message, Message::Read { .. }) && rules.contains(rules::DURABLE_VERSIONS)
     }
 
     fn is_dead(&self, node: &Node, message: &Message, rules: RuleSet) -> bool {
         match message {
-            // Rounds are never numbered twice: one that is over is over for ever.
+            // Round numbers are never reused, so a reply to a finished round can never have an effect.
             Message::ReadReply { round, .. } | Message::WriteReply { round, .. } => {
                 !node.operations.iter().any(|operation| operation.round == *round)
             }
-            // A repair lasts, as replicas only go up, unless they can forget.
+            // A repair that the replica already covers stays useless, unless the replica can lose versions.
             Message::Repair { key, versions } => {
                 let held = node.disk.data.get(key).map_or(&[][..], |held| held);
                 let is_held =
@@ -241,9 +241,9 @@ impl Protocol for Quorum {
                     && !*node.reaps
                     && versions.iter().all(is_held)
             }
-            // A late copy may bring the hint again, and then this takes it away again.
+            // A late duplicate may recreate the hint, and this reply would then delete it again.
             Message::HandOffReply { .. } => false,
-            // These are always answered.
+            // These always cause a reply, so they are never obsolete.
             Message::Read { .. }
             | Message::Write { .. }
             | Message::Hint { .. }
@@ -338,8 +338,8 @@ impl Protocol for Quorum {
         view::meters(cluster)
     }
 
-    /// `3.n1:x=old …`: for each key a count, a node and a value: the vector with that one entry, or
-    /// the timestamp with that node.
+    /// Parses an initial disk such as `3.n1:x=old …`, with a count, a node and a value for each key. Count
+    /// and node give a version vector with that one entry, or a timestamp.
     fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Disk, Phrase> {
         const FORM: &str = "COUNT.NODE:KEY=VALUE …, such as 3.n1:x=old";
         let mut disk = Disk::default();
@@ -347,7 +347,7 @@ impl Protocol for Quorum {
             let (stamp, rest) = word.split_once(':').ok_or(FORM)?;
             let (key, value) = rest.split_once('=').ok_or(FORM)?;
             let (count, node) = stamp.split_once('.').ok_or(FORM)?;
-            // A bound far from the type's end: counts go up from here.
+            // Parsed as `u32`, so that incrementing the count cannot overflow the `u64`.
             let count = count.parse::<u32>().ok().filter(|count| *count > 0).ok_or(FORM)?;
             crate::model::operation::Operation::parse(&["put", key, value])?;
             let node = NodeId::from_name(node, nodes).ok_or(FORM)?;
@@ -364,7 +364,7 @@ impl Protocol for Quorum {
             for version in versions {
                 let node = match &version.stamp {
                     Stamp::Time { node, .. } => node.0,
-                    // A disk that a scenario wrote has vectors of one entry.
+                    // An initial disk from a scenario only has version vectors with one entry.
                     Stamp::Vector(entries) | Stamp::Dotted { vector: entries, .. } => {
                         entries.first().map_or(0, |(node, _)| node.0)
                     }

@@ -1,5 +1,5 @@
-//! The replica: it tells what it holds, keeps what is newer, stands in for others and
-//! hands off (Dynamo §4.6). Nothing here remembers who asked, so a repeated message does no harm.
+//! The replica: it reports its versions, stores newer ones, stands in for other nodes and hands their
+//! versions off (Dynamo §4.6). It keeps no state per request, so a duplicate message does no harm.
 
 use super::message::Message;
 use super::state::{Disk, Node, Round};
@@ -11,13 +11,13 @@ use crate::protocol::Context;
 
 type Ctx<'a> = Context<'a, Quorum>;
 
-/// A coordinator asks what this node holds.
+/// Handles a `Read`: replies with the versions that this node holds of the key.
 pub fn on_read(context: &mut Ctx<'_>, node: &Node, from: NodeId, round: Round, key: &Text) {
     context.send(from, Message::ReadReply { round, versions: node.disk.known(key) });
 }
 
-/// A coordinator sends a version to keep. It is acknowledged even where a newer one is kept: what
-/// was written is then followed, not missing.
+/// Handles a `Write`. It is acknowledged even if the replica keeps a newer version instead, because the write
+/// is then superseded, not lost.
 pub fn on_write(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -30,7 +30,7 @@ pub fn on_write(
     context.send(from, Message::WriteReply { round, home: context.me });
 }
 
-/// A coordinator brings what a read has found, and waits.
+/// Handles a `WriteBack`: stores the versions that a read found, and acknowledges them.
 pub fn on_write_back(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -43,7 +43,7 @@ pub fn on_write_back(
     context.send(from, Message::WriteReply { round, home: context.me });
 }
 
-/// Keeps a version of one of the node's own keys.
+/// Stores a version of a key for which this node is a replica.
 pub fn keep_own(context: &mut Ctx<'_>, disk: &mut Disk, key: &Text, version: &Version) {
     let held = disk.data.entry(key.clone()).or_default();
     let is_new = !held.contains(version);
@@ -58,17 +58,18 @@ pub fn keep_own(context: &mut Ctx<'_>, disk: &mut Disk, key: &Text, version: &Ve
     }
 }
 
-/// Waits until the first tombstone has been kept for long enough.
+/// Sets the timer for when the oldest tombstone expires.
 pub fn arm_reaping(context: &mut Ctx<'_>, disk: &Disk) {
     let kept_ms = u64::from(context.setting(rules::TOMBSTONES_MS));
     if let Some(first_ms) = disk.buried.values().min() {
-        // A clock may have been set back since.
+        // Cap the wait, because the clock may have been set back since the tombstone was stored.
         let wait_ms = (first_ms + kept_ms).saturating_sub(context.now_ms).min(kept_ms);
         context.arm(REAP, wait_ms as u32, wait_ms as u32);
     }
 }
 
-/// Tombstones are over: whoever has missed the delete will not hear of it here.
+/// Discards the expired tombstones. A node that missed the delete can then no longer learn of it from this
+/// one.
 pub fn on_reap_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     let kept_ms = u64::from(context.setting(rules::TOMBSTONES_MS));
     let now_ms = context.now_ms;
@@ -85,14 +86,14 @@ pub fn on_reap_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     arm_reaping(context, &node.disk);
 }
 
-/// The versions that a read, or a stand-in, found: nobody waits for an acknowledgement of a repair.
+/// Stores the versions from a read repair or a handoff. It sends no reply, since nobody waits for a repair.
 pub fn on_versions(context: &mut Ctx<'_>, node: &mut Node, key: &Text, versions: &[Version]) {
     for version in versions {
         keep_own(context, &mut node.disk, key, version);
     }
 }
 
-/// A coordinator asks this node to stand in for `home`.
+/// Handles a `Hint`, with which a coordinator asks this node to stand in for the replica `home`.
 pub fn on_hint(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -123,18 +124,18 @@ pub fn keep_hint(
     }
 }
 
-/// Waits until the next attempt to hand hints off.
+/// Sets the timer for the next attempt to hand hints off.
 pub fn arm(context: &mut Ctx<'_>) {
     let wait_ms = context.setting(rules::HAND_OFF_MS);
     context.arm(HAND_OFF, wait_ms, wait_ms);
 }
 
-/// It is time to see whether homes are back.
+/// Handles the handoff timer: sends each hint to its intended replica, which may be reachable again.
 pub fn on_hand_off_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     for ((home, key), versions) in &node.disk.hints {
         context.send(*home, Message::HandOff { key: key.clone(), versions: versions.clone() });
     }
-    // The message may be lost, and the home may still be down.
+    // Hints must be kept until acknowledged: the message may be lost, or the replica may still be down.
     if !node.disk.hints.is_empty() && !context.enforces(rules::HINT_KEPT_UNTIL_HANDED_OFF) {
         node.disk.hints.clear();
     }
@@ -143,7 +144,7 @@ pub fn on_hand_off_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     }
 }
 
-/// A stand-in brings what it kept for this node.
+/// Handles a `HandOff`, in which a stand-in delivers the versions that it kept for this node.
 pub fn on_hand_off(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -156,7 +157,8 @@ pub fn on_hand_off(
     context.send(from, Message::HandOffReply { key: key.clone(), stamps });
 }
 
-/// The home has it. What came in since is still to be handed off.
+/// Handles a `HandOffReply`: deletes the acknowledged hints. Those received since still have to be handed
+/// off.
 pub fn on_hand_off_reply(
     context: &mut Ctx<'_>,
     node: &mut Node,

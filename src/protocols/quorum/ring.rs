@@ -6,36 +6,36 @@
 use super::rules;
 use crate::model::ids::NodeId;
 
-/// Sizes as they are set.
+/// The quorum sizes and the other options, as given by the scenario's settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sizes {
     /// The number of nodes.
     pub nodes: u32,
-    /// N, replicas of a key.
+    /// N, the number of replicas of a key.
     pub n: u32,
-    /// R, replies to a read.
+    /// R, the number of replies that a read waits for.
     pub r: u32,
-    /// W, holders of a version.
+    /// W, the number of nodes that must store a version before a write is answered.
     pub w: u32,
-    /// True if stand-ins count.
+    /// True for sloppy quorums, in which stand-in nodes count towards the quorum.
     pub is_sloppy: bool,
     /// True if the coordinator keeps hints for those that do not answer.
     pub keeps_hints: bool,
     /// True if timestamps order versions.
     pub is_by_time: bool,
-    /// True if clients hand contexts back.
+    /// True if a client passes the context of its last answer back with its next put.
     pub is_handed_back: bool,
-    /// True if a get waits until R nodes have what it answers.
+    /// True if a get is answered only once R nodes have the versions that it returns.
     pub repairs_first: bool,
-    /// True if replicas give tombstones up after a time.
+    /// True if replicas discard tombstones after a time.
     pub reaps: bool,
 }
 
 impl Sizes {
-    /// From the number of nodes and the settings.
+    /// Computes the sizes and options from the number of nodes and the scenario's settings.
     pub fn of(nodes: u16, settings: &[u32]) -> Self {
         let nodes = u32::from(nodes);
-        // A setting that is not named keeps the behaviour from before it existed.
+        // A missing setting defaults to 0, which is the behaviour without that setting.
         let set = |place: u8| settings.get(usize::from(place)).copied().unwrap_or(0);
         let n = if set(rules::REPLICAS) == 0 { nodes } else { set(rules::REPLICAS) };
         Sizes {
@@ -47,14 +47,15 @@ impl Sizes {
             keeps_hints: set(rules::QUORUM) == rules::QUORUM_HINTED,
             is_by_time: set(rules::VERSIONS) == rules::VERSIONS_TIMESTAMPS,
             is_handed_back: set(rules::CONTEXT) == rules::CONTEXT_CLIENT,
-            // Stand-ins have no copies that could be repaired, and may be all that answer.
+            // Not with sloppy quorums: stand-ins have no copies to repair, and may be the only nodes that
+            // reply.
             repairs_first: set(rules::REPAIR) == rules::REPAIR_FIRST
                 && set(rules::QUORUM) != rules::QUORUM_SLOPPY,
             reaps: set(rules::TOMBSTONES_MS) > 0,
         }
     }
 
-    /// The whole ring from a key's place on: first its preference list, then who may stand in.
+    /// All nodes in ring order from a key's position: first its preference list, then the possible stand-ins.
     fn ring(&self, key: &str) -> impl Iterator<Item = NodeId> + use<> {
         let sum: u32 = key.bytes().map(u32::from).sum();
         let (nodes, start) = (self.nodes, sum % self.nodes);
@@ -66,7 +67,7 @@ impl Sizes {
         self.ring(key).take(self.n as usize).collect()
     }
 
-    /// The nodes after them on the ring, in order.
+    /// The nodes that may stand in for a key's replicas: those after its preference list, in ring order.
     pub fn stand_ins(&self, key: &str) -> Vec<NodeId> {
         self.ring(key).skip(self.n as usize).collect()
     }

@@ -1,5 +1,4 @@
-//! The rules that the quorums rest on, each with its source and what goes wrong without it, and the
-//! quantities that may be adjusted.
+//! The quorum protocol's rules, each with its source and what goes wrong without it, and its settings.
 
 use crate::protocol::SettingRange;
 use crate::protocol::descriptor_macros::{rules, settings};
@@ -64,15 +63,15 @@ rules! {
             "reads-see-completed-puts"];
 }
 
-/// The greatest timestamp wins.
+/// The value of the versions setting with which the greatest timestamp wins.
 pub const VERSIONS_TIMESTAMPS: u32 = 0;
-/// Stand-ins count.
+/// The value of the quorum setting with which stand-in nodes count towards a quorum.
 pub const QUORUM_SLOPPY: u32 = 1;
-/// Stand-ins do not count, and the coordinator keeps hints.
+/// The value of the quorum setting with which stand-ins do not count, and the coordinator keeps the hints.
 pub const QUORUM_HINTED: u32 = 2;
-/// A client hands back the context of the last answer.
+/// The value of the context setting with which a client passes back the context of its last answer.
 pub const CONTEXT_CLIENT: u32 = 1;
-/// A get waits for its repairs.
+/// The value of the repair setting with which a get waits for its read repairs before it is answered.
 pub const REPAIR_FIRST: u32 = 1;
 
 settings! {

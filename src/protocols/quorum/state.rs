@@ -1,5 +1,5 @@
-//! The state of a node: what survives a crash, which is what it holds of its own keys and of those of
-//! others, and the operations that it coordinates, which do not.
+//! The state of a node. The versions that it stores, for its own keys and for other nodes, survive a crash.
+//! The operations that it coordinates do not.
 
 use super::version::{Stamp, Version, add};
 use crate::model::ids::NodeId;
@@ -11,20 +11,20 @@ use stdx::sorted_map::SortedMap;
 /// The state that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// The number of times the node has started, so that no round is numbered twice.
+    /// The number of times the node has started, which keeps round numbers unique across restarts.
     pub starts: u32,
-    /// The node's last timestamp, so that none is given twice.
+    /// The last timestamp that the node issued, so that it never issues one twice.
     pub last_ms: u64,
-    /// For each of its keys the versions that none supersedes: one, or siblings.
+    /// For each of the node's keys, the versions that no other supersedes: one version, or several siblings.
     pub data: SortedMap<Text, Vec<Version>>,
-    /// The versions that it keeps for another node, the home, until that takes them: by home and key.
+    /// The versions that the node keeps for another replica until that one takes them, by replica and key.
     pub hints: SortedMap<(NodeId, Text), Vec<Version>>,
-    /// For tombstones that expire: when it took in that of a key, on its own clock.
+    /// If tombstones expire: for each key, when the node stored its tombstone, on the node's own clock.
     pub buried: Added<SortedMap<Text, u64>>,
 }
 
 impl Disk {
-    /// All that it holds of a key, for itself or for others.
+    /// All versions of a key that the node holds, as a replica or as hints for other nodes.
     pub fn known(&self, key: &Text) -> Vec<Version> {
         let mut known = self.data.get(key).cloned().unwrap_or_default();
         for (_, versions) in self.hints.iter().filter(|((_, of), _)| of == key) {
@@ -34,12 +34,12 @@ impl Disk {
     }
 }
 
-/// Names one phase of one operation of one coordinator for ever.
+/// A unique identifier of one phase of an operation, which its coordinator never reuses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Round {
     /// The number of times the coordinator had started.
     pub start: u32,
-    /// Counts its phases since then.
+    /// The sequence number of the phase since the coordinator's last start.
     pub number: u32,
 }
 
@@ -54,48 +54,50 @@ pub struct Node {
     pub rounds: u32,
     /// The number of operations it has begun since its start.
     pub begun: u32,
-    /// The last version it made.
+    /// The last version that this node created as a coordinator.
     pub made: Option<Made>,
     /// The last operation it answered.
     pub answered: Option<Answered>,
-    /// True if it gives tombstones up after a time.
+    /// True if the node discards tombstones after a time.
     pub reaps: Added<bool>,
 }
 
 /// A client's operation at its coordinator.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Operation {
-    /// Counts the coordinator's operations since its start.
+    /// The sequence number of the operation since the coordinator's last start.
     pub number: u32,
     /// The client's request.
     pub request: Request,
-    /// Its present phase.
+    /// The identifier of the operation's current phase.
     pub round: Round,
-    /// True if it began after the timer was armed, and waits for its next round.
+    /// True if the operation began after the retransmission timer was set, and so skips the next timeout.
     pub is_young: bool,
-    /// The number of times it has asked again.
+    /// The number of retransmissions in the current phase.
     pub tries: u32,
-    /// Its present activity.
+    /// The current phase, with its state.
     pub phase: Phase,
 }
 
 /// The phase of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// It waits for R replies; who has told what, in the order of their coming.
+    /// Waits for R replies. Holds the versions that each node has replied with, in order of arrival.
     Reading(Vec<(NodeId, Vec<Version>)>),
-    /// It is answered, and repairs whoever told less; as above, what each node now has.
+    /// The get has been answered, and stale replicas are being repaired. Holds the versions that each node
+    /// now has.
     Repairing(Vec<(NodeId, Vec<Version>)>),
-    /// It waits for W nodes.
+    /// Waits until W nodes have stored the version.
     Writing {
         /// The version.
         version: Version,
-        /// The homes that have it, each with the node that holds it: itself, or a stand-in.
+        /// The replicas whose copy is stored, each with the node that stores it: the replica itself or a
+        /// stand-in.
         holders: Vec<(NodeId, NodeId)>,
         /// True if the client has its answer.
         is_answered: bool,
     },
-    /// It has read, and waits until R nodes have what it found.
+    /// The read is done, and waits until R nodes have the versions that it found.
     WritingBack {
         /// The versions that it found.
         found: Vec<Version>,
@@ -107,14 +109,14 @@ pub enum Phase {
 /// A version that a coordinator made.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Made {
-    /// The number of its operation.
+    /// The number of the operation for which the version was created.
     pub number: u32,
     /// The key.
     pub key: Text,
     /// The version.
     pub version: Version,
-    /// The versions that the coordinator knew of when it made it, and so meant to supersede.
-    /// context back, that is all that is known: one stamp for all versions, and no value.
+    /// The versions that the coordinator knew of when it created this one, and so meant to supersede. If the
+    /// client supplied the context, only that is known: one stamp for all versions, and no value.
     pub follows: Vec<Version>,
 }
 
@@ -130,8 +132,8 @@ pub struct Answered {
 }
 
 impl Node {
-    /// A node as it starts from its disk. A disk that a scenario wrote has vectors of one entry;
-    /// where the last writer wins they are timestamps.
+    /// Creates a node from its disk. An initial disk from a scenario has version vectors with one entry,
+    /// which become timestamps under last-writer-wins.
     pub fn starting(mut disk: Disk, is_by_time: bool) -> Self {
         disk.starts += 1;
         let versions = disk.data.values_mut().flatten().filter(|_| is_by_time);
@@ -153,7 +155,7 @@ impl Node {
         }
     }
 
-    /// A name for the next phase.
+    /// Allocates the identifier of a new phase.
     pub fn next_round(&mut self) -> Round {
         self.rounds += 1;
         Round { start: self.disk.starts, number: self.rounds }

@@ -1,10 +1,10 @@
-//! Versions of a value and which supersedes which: by timestamp, where one of two always does, or
-//! by version vector, where neither may (Dynamo §4.4).
+//! Versions of a value and which supersedes which. Timestamps order any two versions, whereas version vectors
+//! may leave two concurrent (Dynamo §4.4).
 //!
-//! A vector says for each coordinator how many of its puts came before, all of them from the first on.
-//! Of two puts that one coordinator handles at once the second comes before the first in no sense, and
-//! yet has the greater count. So a vector may have *dots*: single puts beyond it, with a gap between
-//! (Preguiça et al. 2010). Where there is no gap it is a plain vector.
+//! A vector says for each coordinator how many of its puts a version covers, without gaps from the first on.
+//! If one coordinator handles two puts concurrently, the second has the greater count but does not supersede
+//! the first. So a vector may have *dots*: single puts beyond it, after a gap (Preguiça et al. 2010). Without
+//! a gap it is a plain vector.
 
 use std::fmt;
 
@@ -13,12 +13,12 @@ use crate::model::ids::NodeId;
 use crate::model::operation::Text;
 use crate::protocol::Context;
 
-/// The order of versions.
+/// The timestamp or version vector by which versions are ordered.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Stamp {
     /// Last writer wins: the coordinator's own clock, then its id.
     Time {
-        /// The time on its clock, or one more than its last timestamp.
+        /// The time on the coordinator's clock, or one more than its last timestamp if that is greater.
         at_ms: u64,
         /// The coordinator, which breaks ties.
         node: NodeId,
@@ -30,7 +30,8 @@ pub enum Stamp {
     Dotted {
         /// The vector.
         vector: Vec<(NodeId, u64)>,
-        /// Single puts beyond it, in order: none is the next after its coordinator's entry.
+        /// The dots: single puts beyond the vector, sorted. None directly follows its coordinator's vector
+        /// entry.
         dots: Vec<(NodeId, u64)>,
     },
 }
@@ -46,7 +47,7 @@ impl Stamp {
             && dots.iter().all(|dot| self.has(*dot))
     }
 
-    /// Vector and dots; a timestamp has neither.
+    /// The stamp's vector and its dots. Both are empty for a timestamp.
     fn parts(&self) -> [&[(NodeId, u64)]; 2] {
         match self {
             Stamp::Time { .. } => [&[], &[]],
@@ -55,20 +56,20 @@ impl Stamp {
         }
     }
 
-    /// True if that put of that coordinator came before, or is its own.
+    /// True if the stamp covers put number `count` of the coordinator `node`.
     fn has(&self, (node, count): (NodeId, u64)) -> bool {
         let [vector, dots] = self.parts();
         entry(vector, node) >= count || dots.contains(&(node, count))
     }
 
-    /// The greatest count of a coordinator that stands in it.
+    /// The greatest count that the stamp has for a coordinator, in its vector or its dots.
     pub fn greatest(&self, node: NodeId) -> u64 {
         let [vector, dots] = self.parts();
         let dots = dots.iter().filter(|(other, _)| *other == node).map(|(_, count)| *count);
         dots.fold(entry(vector, node), u64::max)
     }
 
-    /// Reads a vector with its dots from its words.
+    /// Parses a version vector with its dots, such as `[n1:2,n2:1]+n1:4`.
     pub fn read(words: &str, nodes: u16) -> Option<Stamp> {
         let (vector, dots) = words.strip_prefix('[')?.split_once(']')?;
         let read = |put: &str| {
@@ -82,7 +83,8 @@ impl Stamp {
         Some(if dots.is_empty() { Stamp::Vector(vector) } else { Stamp::Dotted { vector, dots } })
     }
 
-    /// A number that grows with it, for a quick look.
+    /// A single number that summarises the stamp for display, and grows with it: the time, or the number of
+    /// puts covered.
     pub fn period(&self) -> u64 {
         let [vector, dots] = self.parts();
         match self {
@@ -97,7 +99,7 @@ fn entry(vector: &[(NodeId, u64)], node: NodeId) -> u64 {
     vector.iter().find(|(other, _)| *other == node).map_or(0, |(_, count)| *count)
 }
 
-/// Puts that came before another, each by its coordinator and count.
+/// A set of puts, each identified by its coordinator and count, from which a new version vector is built.
 #[derive(Clone, Debug, Default)]
 pub struct Puts {
     vector: Vec<(NodeId, u64)>,
@@ -127,10 +129,10 @@ impl Puts {
         }
     }
 
-    /// The stamp of the last of them.
+    /// Converts the set to a stamp, merging into the vector each dot that leaves no gap.
     pub fn stamp(mut self) -> Stamp {
         let mut dots = Vec::new();
-        // In order, so that one that closes a gap comes before those that it was between.
+        // The dots are sorted, so one that closes a gap is merged before the later ones are examined.
         for (node, count) in std::mem::take(&mut self.dots) {
             if count > entry(&self.vector, node) + 1 {
                 dots.push((node, count));
@@ -168,7 +170,7 @@ pub struct Version {
     pub value: Option<Text>,
 }
 
-/// The value of a version in words.
+/// The value of a version as text for display.
 pub fn value_words(value: Option<&Text>) -> &str {
     value.map_or("deleted", |value| value)
 }
@@ -187,7 +189,7 @@ pub fn stamps(versions: &[Version]) -> String {
     versions.iter().map(|version| version.stamp.to_string()).collect::<Vec<_>>().join("|")
 }
 
-/// Adds a version to a set in which none supersedes another, and keeps it so.
+/// Adds a version to a set in which no version supersedes another, and preserves that property.
 pub fn add(versions: &mut Vec<Version>, version: &Version) {
     if versions.iter().any(|own| own.stamp.covers(&version.stamp)) {
         return;
@@ -196,12 +198,12 @@ pub fn add(versions: &mut Vec<Version>, version: &Version) {
     insert(versions, version);
 }
 
-/// True if who holds these has all that was found.
+/// True if every version in `found` is equal to or superseded by one in `told`.
 pub fn has_all(told: &[Version], found: &[Version]) -> bool {
     found.iter().all(|version| told.iter().any(|own| own.stamp.covers(&version.stamp)))
 }
 
-/// Takes a version into what a replica, or a stand-in for it, holds of a key.
+/// Merges a version into those that a replica, or its stand-in, holds of a key.
 pub fn keep(context: &mut Context<'_, Quorum>, held: &mut Vec<Version>, version: &Version) {
     if held.contains(version) {
         return;

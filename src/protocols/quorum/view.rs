@@ -1,4 +1,4 @@
-//! The views of nodes for a person, and measurements over all of them.
+//! What the page displays for each node, and measurements over the whole cluster.
 
 use super::Quorum;
 use super::ring::Sizes;
@@ -11,10 +11,10 @@ use crate::protocol::Cluster;
 use stdx::phrase;
 use stdx::sorted_map::SortedSet;
 
-/// The most keys, or hints, that stand in the node itself.
+/// The maximum number of keys shown as badges on a node. Hints may bring the total to twice this number.
 const BADGES_MAX: usize = 1;
 
-/// A running node.
+/// What the page shows of a running node.
 pub fn node_view(node: &Node) -> NodeView {
     let mut view = disk_fields(&node.disk);
     (view.role, view.shape) = if !node.operations.is_empty() {
@@ -42,7 +42,7 @@ pub fn node_view(node: &Node) -> NodeView {
     view
 }
 
-/// The view of a crashed node, of which the disk is left.
+/// What the page shows of a crashed node: only the contents of its disk.
 pub fn disk_view(disk: &Disk) -> NodeView {
     NodeView { role: "crashed", ..disk_fields(disk) }
 }
@@ -104,7 +104,7 @@ fn operation_field(operation: &Operation) -> Field {
     Field::new(phrase!("operation {0}", operation.number), state)
 }
 
-/// R + W > N and 2W > N, with the numbers.
+/// The formulas R + W > N and 2W > N, with this cluster's numbers filled in.
 pub fn formulas(sizes: Sizes) -> Vec<Formula> {
     let Sizes { n, r, w, is_sloppy, is_by_time, .. } = sizes;
     let quorum = |name: &'static str, size: u32| view::Quorum { name, size };
@@ -159,7 +159,7 @@ pub fn formulas(sizes: Sizes) -> Vec<Formula> {
     formulas
 }
 
-/// The agreement of replicas, and whether hints wait.
+/// The meters that show how far the replicas agree, and whether hints are waiting for handoff.
 pub fn meters(cluster: &Cluster<'_, Quorum>) -> Vec<Meter> {
     let sizes = Sizes::of(cluster.node_count(), cluster.settings);
     let keys: SortedSet<&Text> =

@@ -1,4 +1,4 @@
-//! The quorum store's words for a step.
+//! The sentences that describe a step of a quorum node.
 
 use super::ring::Sizes;
 use super::state::{Operation, Phase};
@@ -45,7 +45,8 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
     })
 }
 
-/// A retransmission, with the quorum of the oldest operation unless stand-ins may complete it.
+/// Describes a retransmission. With strict quorums, it also notes the quorum that the oldest operation
+/// awaits.
 fn retry(step: &NodeStep<'_>, node: &Node) -> Wording {
     let (wording, settings) = (retransmission(step), step.after.settings());
     let sizes = Sizes::of(step.after.node_count(), settings);
@@ -113,7 +114,7 @@ fn stored(old: &[Version], new: &[Version], received: &[Version]) -> Phrase {
     }
 }
 
-/// The state of the operation with this number after the step.
+/// Describes the state of operation `number` after the step.
 fn progress(step: &NodeStep<'_>, before: Option<&Operation>, node: &Node, number: u32) -> Wording {
     let sizes = Sizes::of(step.after.node_count(), step.after.settings());
     let repairs = step.sent::<Quorum>().any(|it| matches!(it, Message::Repair { .. }));

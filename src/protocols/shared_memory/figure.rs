@@ -17,7 +17,7 @@ use stdx::phrase;
 
 type Seen<'a> = Observation<'a, SharedMemory>;
 
-/// The memory shows several registers only while they have at most so many words together.
+/// The figure shows several registers only if they have at most this many words in total.
 const WORDS_MAX: u64 = 3;
 
 pub fn node_picture(local: &LocalState<'_, SharedMemory>) -> NodePicture {
@@ -104,7 +104,7 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         if !is_whole {
             status = phrase!("{0} is half written", key);
         }
-        // Half a write is harmless while the lock or the counter keeps readers away.
+        // A half-written register is harmless while the lock or the counter keeps readers away.
         let state = match (is_whole, is_guarded) {
             (true, _) => Settled,
             (false, true) => Open,
@@ -113,7 +113,7 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         for place in 0..words as usize {
             let address = address(key, place);
             cells.push(match own.value(&address).filter(|word| !word.is_absent) {
-                // A bare value might be a word that the page translates.
+                // Quote the value, or the page might take it for a word to translate.
                 Some(word) => row(format!("“{}”", word.text), &address, word.colour, state),
                 None => row("∅", &address, 0, Missing),
             });
@@ -142,7 +142,7 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
             figure.client(client.0).warning = "torn".into();
         }
     }
-    // A thread's card has the operation for which its client waits.
+    // The thread's card already shows the operation that its client is waiting for.
     for task in threads().filter_map(|(_, node)| node.task.as_ref()) {
         let client = match &task.work {
             Work::Read(reads) => reads[0].client,
@@ -173,7 +173,7 @@ fn thread(seen: &Seen<'_>, id: NodeId, has_counter: bool, words: u64) -> Tile {
     let status = node_picture(&seen.local(id)).status;
     let rows = node.and_then(|node| value(node, words)).into_iter().collect();
     let mut parts = vec![track(seen, id, task, has_counter, words), parts::table(1, rows)];
-    // While others are at work, a thread that has had none stays small.
+    // Once the run has several operations, a reader that has had none is drawn without details.
     let is_unused = task.is_none() && node.is_some_and(|node| node.answered.is_none());
     if is_unused && seen.history().records().len() > 1 && id != WRITER {
         parts.clear();
@@ -181,7 +181,8 @@ fn thread(seen: &Seen<'_>, id: NodeId, has_counter: bool, words: u64) -> Tile {
     Tile { chip: Chip::None, leads: Some(false), ..parts::tile(id, 1, &status, parts) }
 }
 
-/// A thread's way in, through the words, and out. Without its rule, a thread skips the way in.
+/// The progress track of a thread, in three stages: entering (such as taking the lock), accessing the words,
+/// and leaving. A thread skips the first stage if the rule that requires it is off.
 fn track(seen: &Seen<'_>, id: NodeId, task: Option<&Task>, has_counter: bool, words: u64) -> Part {
     let writes = task.map_or(id == WRITER, |task| !matches!(task.work, Work::Read(_)));
     let [enter, access, leave] = match (has_counter, writes) {
@@ -207,7 +208,8 @@ fn track(seen: &Seen<'_>, id: NodeId, task: Option<&Task>, has_counter: bool, wo
     parts::track(&[(enter, states[0]), (access, states[1]), (leave, states[2])])
 }
 
-/// What a write is to store, the words that a read has loaded so far, or else the thread's last result.
+/// The row that shows a thread's value: what its write will store, the words that its read has loaded so far,
+/// or else its last result.
 fn value(node: &Node, words: u64) -> Option<Row> {
     let cell = |key: &Text, text: &str, found: &super::Seen, note, state| {
         let (note, state) = if found.is_torn { ("torn", Bad) } else { (note, state) };

@@ -1,11 +1,11 @@
-//! Invariants of every read and of the memory, checked after every action against history
-//! variables that no handler sees; each violation says in words why it is one.
+//! Invariants of every read and of the memory, checked after every action against history variables that no
+//! handler can read. Each violation comes with an explanation.
 //!
-//! An operation is taken to last from the moment its thread gets the request to the moment the
-//! thread answers. That is within the time that the client waits, so operations that follow each
-//! other for clients follow each other here too. The three invariants about reads are Lamport's three
-//! kinds of register: whole values make it as good as *safe* for readers, no stale ones *regular*, no
-//! new-old inversion *atomic*.
+//! An operation is taken to last from the moment its thread gets the request to the moment the thread
+//! answers. That is within the time that the client waits, so operations that follow each other for clients
+//! follow each other here too. The three invariants about reads correspond to Lamport's three kinds of
+//! register: without torn reads it is as good as *safe* for readers, without stale reads *regular*, and
+//! without new-old inversion *atomic*.
 
 use super::state::{Answered, Node, Seen, Word, Work, joined};
 use super::{MEMORY, SharedMemory, WRITER};
@@ -21,7 +21,7 @@ const NO_INVERSION: u8 = 2;
 const MUTUAL_EXCLUSION: u8 = 3;
 const LAST_WRITE: u8 = 4;
 
-/// All invariants, in the order of the numbers above.
+/// All invariants; the constants above are indexes into this list.
 pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "no-torn-read",
@@ -50,14 +50,16 @@ pub const INVARIANTS: &[Invariant] = &[
     },
 ];
 
-/// History variables. Writes are known by their numbers; none stands for a register never written.
+/// History variables for the invariant checks. A write is identified by its number, and `None` stands for a
+/// register that was never written.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Ghost {
-    /// For each read under way, by thread, session and number: what had been answered when it began.
+    /// For each read in progress, by thread, session and sequence number: the latest writes that had been
+    /// completed or read when it began.
     begun: SortedMap<(NodeId, u32, u32), Floor>,
-    /// For each thread its start, and how many of its answers were looked at since.
+    /// For each thread: its start count, and how many of its answers since that start have been checked.
     heard: SortedMap<NodeId, (u32, u32)>,
-    /// The last write of each register that is done.
+    /// For each register, the number of the last completed write.
     done: SortedMap<Text, u64>,
     /// The newest write that a read of each register has seen.
     read: SortedMap<Text, u64>,
@@ -72,7 +74,7 @@ struct Floor {
 
 type Report<'a> = &'a mut dyn FnMut(u8, Phrase);
 
-/// Looks at the cluster after `touched` acted.
+/// Updates the history variables and checks the invariants after an event at node `touched`.
 pub fn observe(
     ghost: &mut Ghost,
     cluster: &Cluster<'_, SharedMemory>,
@@ -95,7 +97,7 @@ fn check_thread(ghost: &mut Ghost, id: NodeId, node: &Node, report: Report<'_>) 
         for request in &answered.requests {
             let key = request.operation.key();
             if request.operation.is_read() {
-                // A read that needs nobody else begins and ends in one action.
+                // A read without a record needed no other node, so it began and ended in this action.
                 let begun = ghost.begun.get(&name(request)).copied();
                 let floor = begun.unwrap_or_else(|| floor(ghost, key));
                 check_read(id, key, &answered.seen, floor, report);
@@ -157,7 +159,7 @@ fn check_read(id: NodeId, key: &Text, seen: &Seen, floor: Floor, report: Report<
     }
 }
 
-/// Remembers what was answered, for those who ask from now on.
+/// Records an answered operation, which sets a lower bound for the reads that begin later.
 fn take_down(ghost: &mut Ghost, answered: &Answered) {
     let (Some(request), Some(write)) = (answered.requests.first(), answered.seen.write) else {
         return;

@@ -7,7 +7,7 @@ use super::{SharedMemory, rules};
 use crate::model::ids::RuleSet;
 use crate::protocol::Context;
 
-/// A thread asks for an access.
+/// Handles a thread's `Access`: performs it and replies with the result.
 pub fn on_access(
     context: &mut Context<'_, SharedMemory>,
     node: &mut Node,
@@ -20,7 +20,8 @@ pub fn on_access(
         && id <= *last_id
         && context.enforces(rules::ACCESS_HAPPENS_ONCE)
     {
-        // Of an access before the last one the thread has the answer already, or has crashed.
+        // Only the latest access is answered again. For an earlier one, the thread has the answer or has
+        // crashed.
         if id == *last_id {
             context.send(id.thread, Message::Answer { id, content: content.clone() });
         }
@@ -67,7 +68,8 @@ fn perform(memory: &mut Memory, access: &Access, words: usize) -> Content {
     }
 }
 
-/// The words that a scenario begins with are given once, and spread over all places.
+/// Copies the initial value of each register, which a scenario gives only once, into all of the register's
+/// words.
 pub fn spread(memory: &mut Memory, words: usize) {
     for register in memory.registers.values_mut() {
         if let [only] = register.as_slice() {
@@ -76,8 +78,8 @@ pub fn spread(memory: &mut Memory, words: usize) {
     }
 }
 
-/// True if an access was performed so long ago that it is not even answered again, ever. A crash
-/// with a held disk may take back the last one, not more: nobody was told of it.
+/// True if an access is obsolete: it is so old that the memory will never answer it again. A crash while disk
+/// writes are held back may undo the last access, whose answer was never sent, but no earlier one.
 pub fn is_over(memory: &Memory, id: AccessId, rules: RuleSet) -> bool {
     let Some((last, _)) = memory.performed.get(&id.thread) else { return false };
     let is_past = match id.start == last.start {

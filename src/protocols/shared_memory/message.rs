@@ -14,43 +14,43 @@ use stdx::{Phrase, Say, phrase};
 pub enum Message {
     /// A thread asks for one access.
     Access {
-        /// Its number.
+        /// The identifier of the access.
         id: AccessId,
         /// The access.
         access: Access,
     },
-    /// The memory has done it.
+    /// The memory's reply, after it has performed an access.
     Answer {
-        /// The access answered.
+        /// The identifier of the access that this message answers.
         id: AccessId,
         /// The loaded content, or the lock's content before a compare-and-swap.
         content: Content,
     },
 }
 
-/// Names one access of one thread for ever. The order is that of the thread's program.
+/// A unique identifier of one access by one thread. A thread's identifiers are ordered by program order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct AccessId {
     /// The thread.
     pub thread: NodeId,
-    /// The number of times it had started.
+    /// The number of times the thread had started when it issued the access.
     pub start: u32,
-    /// Counts its accesses since then.
+    /// The sequence number of the access since the thread's last start.
     pub number: u32,
 }
 
 /// One step of a thread's program on the memory.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Access {
-    /// Reads a place.
+    /// Reads a memory location.
     Load(Place),
-    /// Put this there.
+    /// Writes the given content to a memory location.
     Store(Place, Content),
-    /// Sets the lock to the second if it is the first, in one step.
+    /// Atomically sets the lock's holder to the second value if it equals the first.
     CompareAndSwap(Option<NodeId>, Option<NodeId>),
 }
 
-/// A place in the memory.
+/// A location in the memory.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Place {
     /// The lock.
@@ -61,16 +61,16 @@ pub enum Place {
     Word(Text, u32),
 }
 
-/// The content of a place.
+/// The content of a memory location.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Content {
-    /// Of the lock: its holder.
+    /// The holder of the lock; `None` if it is free.
     Owner(Option<NodeId>),
-    /// Of the counter.
+    /// The value of the sequence lock's counter.
     Count(u64),
-    /// Of a word; nothing where the register was never written.
+    /// A word of a register; `None` if the register was never written.
     Word(Option<Word>),
-    /// Nothing but that a store is done.
+    /// No content: only acknowledges that a store was performed.
     Stored,
 }
 
@@ -83,7 +83,7 @@ pub const KINDS: &[MessageKind] = &[
 ];
 
 impl Message {
-    /// The write that the word is from which the message carries.
+    /// The number of the write that produced the word in this message; 0 if the message carries no word.
     pub(super) fn period(&self) -> u64 {
         match self {
             Message::Access { access: Access::Store(_, Content::Word(Some(word))), .. }
@@ -102,7 +102,7 @@ impl Message {
         }
     }
 
-    /// The message in words.
+    /// The text on the message's arrow, and its details.
     pub fn label(&self) -> MessageLabel {
         let (short, mut fields, id) = match self {
             Message::Access { id, access } => (access.said(), access.fields(), id),

@@ -1,53 +1,51 @@
 //! Shared memory: one writer and many readers on the words of one machine, step by step.
 //!
-//! **Problem.** A value takes several words, and a processor reads or writes one word at a time. A
-//! reader that comes between two stores gets the front of one value and the back of another: a *torn*
-//! read. One that answers from its own copy is *stale*. Readers must get whole values, and present
-//! ones.
+//! **Problem.** A value takes several words, and a processor reads or writes one word at a time. A reader
+//! that comes between two stores gets the front of one value and the back of another: a *torn* read. A read
+//! that is answered from the reader's own copy is *stale*. Readers must get whole, current values.
 //!
-//! **Roles.** n1 is the *memory*: words, a lock, a counter. n2 is the *writer* thread, the others
-//! are *reader* threads. Each access (a load, a store, a compare-and-swap) is a message to the memory
-//! and its answer, so that one delivery is one step, and every interleaving can be played by hand. A
-//! thread issues an access when its last one is answered: program order. The memory performs one
-//! access at a time in one order for all: sequential consistency.
+//! **Roles.** n1 is the *memory*: words, a lock, a counter. n2 is the *writer* thread, the others are
+//! *reader* threads. Each access (a load, a store, a compare-and-swap) is a message to the memory and its
+//! answer, so that one delivery is one step, and every interleaving can be played manually. A thread issues
+//! an access when its last one is answered, which gives program order. The memory performs one access at a
+//! time in one order for all, which gives sequential consistency.
 //!
-//! **Phases.** [`thread`], with the *lock* (a spin lock): a thread takes the lock by
-//! compare-and-swap from free to its own name, loads or stores its words, and frees the lock; one
-//! that finds it taken looks again later. With the *sequence lock*: the writer makes a counter odd,
-//! stores its words, and makes the counter even again; a reader loads the counter, goes on if it is
-//! even, loads the words, loads the counter again, and begins anew if it is no longer the same. A
-//! reader of a sequence lock stores nothing, so that readers never wait for each other nor the writer
-//! for them. [`memory`] performs what it is asked. No protocol at all is what is left when the rules
-//! are switched off.
+//! **Phases.** [`thread`], with the *lock* (a spin lock): a thread takes the lock by compare-and-swap from
+//! free to its own name, loads or stores its words, and frees the lock; one that finds it taken tries again
+//! later. With the *sequence lock*: the writer makes a counter odd, stores its words, and makes the counter
+//! even again; a reader loads the counter, goes on if it is even, loads the words, loads the counter again,
+//! and retries if it has changed. A reader of a sequence lock stores nothing, so that readers never wait for
+//! each other nor the writer for them. [`memory`] performs the accesses. With the rules switched off, the
+//! accesses are not synchronised at all.
 //!
-//! **Why it is safe**, in one breath: with the lock nobody else is at the words between the first and
-//! the last one; with the sequence lock somebody may be, but every write changes the counter before
-//! its first word and after its last one, so that a reader with the same even number on both sides
-//! had no write in between. Each sentence that this needs is one of [`rules::RULES`].
+//! **Why it is safe.** With the lock, no other thread accesses the words between the first and the last one.
+//! With the sequence lock another thread may, but every write changes the counter before its first word and
+//! after its last one, so a reader that sees the same even number before and after had no write in between.
+//! Each condition that this argument needs is one of [`rules::RULES`].
 //!
-//! **Faults.** A crash of n1 is a standstill of the machine's memory: its words are its disk and are
-//! all there afterwards. A thread that crashes forgets what it was doing, and keeps, in memory that
-//! outlives it, how often it has started and the writer's *journal*: the write it is in the middle
-//! of. The lock holds its owner's name. So a restarted writer writes the interrupted value again
-//! before it releases, and a restarted reader releases its own lock. Lost messages are a bus that
-//! repeats: an access is issued again by a timer under its number, which the memory performs once;
-//! the first access of a new life puts an end to those of the last one. A put that a client repeats
-//! is recognised by its session. A thread that loses even its count of starts is not heard again.
+//! **Faults.** A crash of n1 only pauses the machine's memory: its words are its disk and all survive. A
+//! thread that crashes forgets what it was doing, but keeps, in memory that outlives it, how often it has
+//! started and the writer's *journal*: the write it is in the middle of. The lock holds its owner's name. So
+//! a restarted writer writes the interrupted value again before it releases, and a restarted reader releases
+//! its own lock. Lost messages are handled as by a bus that retries: a timer issues the access again with the
+//! same number, and the memory performs it only once. The first access after a restart cancels those from
+//! before the crash. A put that a client repeats is recognised by its session. A thread that loses even its
+//! count of starts is ignored from then on.
 //!
-//! **Left out.** Weak memory. Real processors and compilers reorder accesses to different words, and
-//! a real sequence lock needs more than these steps: in the writer a release fence after the odd
-//! store and a release store at the end; in the reader an acquire load first, and an acquire fence
-//! between the words and the second load; and the words themselves as relaxed atomics, since
-//! a plain read that races is undefined in C++ and Rust (Boehm 2012). So are several writers, which
-//! need a lock among themselves, fair locks, and the wait-free constructions of Lamport 1986.
+//! **Left out.** Weak memory. Real processors and compilers reorder accesses to different words, and a real
+//! sequence lock needs more than these steps: in the writer a release fence after the odd store and a release
+//! store at the end; in the reader an acquire load first, and an acquire fence between the words and the
+//! second load; and the words themselves as relaxed atomics, since a plain read that races is undefined in
+//! C++ and Rust (Boehm 2012). Also left out are several writers, which need a lock among themselves, fair
+//! locks, and the wait-free constructions of Lamport 1986.
 //!
-//! **Source.** Dijkstra, *Solution of a Problem in Concurrent Programming Control*, CACM 8(9), 1965;
-//! Lamport, *Concurrent Reading and Writing*, CACM 20(11), 1977, the ancestor of the sequence lock
-//! with two version numbers; Lamport, *On Interprocess Communication*, Distributed Computing 1, 1986
-//! (safe, regular and atomic registers); Herlihy, *Wait-Free Synchronization*, 1991, for
-//! compare-and-swap; Hemminger's sequence lock in Linux (`Documentation/locking/seqlock.rst`); Boehm,
-//! *Can Seqlocks Get Along with Programming Language Memory Models?*, MSPC 2012; Golab and Ramaraju,
-//! *Recoverable Mutual Exclusion*, PODC 2016, for locks whose owners crash.
+//! **Source.** Dijkstra, *Solution of a Problem in Concurrent Programming Control*, CACM 8(9), 1965; Lamport,
+//! *Concurrent Reading and Writing*, CACM 20(11), 1977, the ancestor of the sequence lock with two version
+//! numbers; Lamport, *On Interprocess Communication*, Distributed Computing 1, 1986 (safe, regular and atomic
+//! registers); Herlihy, *Wait-Free Synchronization*, 1991, for compare-and-swap; Hemminger's sequence lock in
+//! Linux (`Documentation/locking/seqlock.rst`); Boehm, *Can Seqlocks Get Along with Programming Language
+//! Memory Models?*, MSPC 2012; Golab and Ramaraju, *Recoverable Mutual Exclusion*, PODC 2016, for locks whose
+//! owners crash.
 
 mod figure;
 mod invariants;
@@ -74,19 +72,19 @@ use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Cluster, Context, Descriptor, Protocol, Request, TimerKind};
 use stdx::{Phrase, phrase};
 
-/// An access is not answered.
+/// The timer on which a thread issues an unanswered access again.
 pub const REISSUE: TimerId = TimerId(0);
-/// The lock was taken or the counter odd.
+/// The timer on which a thread retries after it found the lock taken or the counter odd.
 pub const SPIN: TimerId = TimerId(1);
 
 /// The node that is the memory.
 const MEMORY: NodeId = NodeId(0);
 /// The node that is the writer thread.
 const WRITER: NodeId = NodeId(1);
-/// The memory, the writer and a reader.
+/// The minimum number of nodes: the memory, the writer and one reader.
 const NODES_MIN: u16 = 3;
 
-/// The protocol; all that varies is in the scenario's rules and settings.
+/// The shared-memory protocol. It has no fields: the scenario's rules and settings configure it.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct SharedMemory;
 
@@ -171,14 +169,15 @@ impl Protocol for SharedMemory {
     }
 
     fn waits_for_disk(&self, message: &Message, _: RuleSet) -> bool {
-        // A load changes nothing. A store must not come before the writer's journal, and an answer
-        // must not tell of what the memory may forget.
+        // A load changes nothing. A store must wait until the writer's journal is durable, and an answer must
+        // not reveal what the memory could still lose in a crash.
         !matches!(message, Message::Access { access: Access::Load(_), .. })
     }
 
     fn is_dead(&self, node: &Node, message: &Message, rules: RuleSet) -> bool {
         match message {
-            // Accesses are never numbered twice: one that is over is over for ever.
+            // Access identifiers are never reused, so an answer to an access that is no longer pending has no
+            // effect.
             Message::Answer { id, .. } => {
                 node.pending.as_ref().is_none_or(|(pending, _)| pending != id)
             }
@@ -221,7 +220,7 @@ impl Protocol for SharedMemory {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
-        // The tiles show what an access has brought about.
+        // Draw no arrows for delivered messages: the nodes' cards already show the effect of each access.
         super::arrows::with_chosen(figure::figure(seen), seen, |_, _, has_arrived| !has_arrived)
     }
 
@@ -317,7 +316,8 @@ impl Protocol for SharedMemory {
         ]
     }
 
-    /// `x=old …`: for n1, what the words of each register hold at the start. Other nodes have none.
+    /// Parses an initial disk such as `x=old …`: for n1, the initial value of each register. Other nodes have
+    /// none.
     fn parse_disk(&self, words: &[&str], _: u16) -> Result<Disk, Phrase> {
         let mut disk = Disk::default();
         for word in words {

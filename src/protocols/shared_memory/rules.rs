@@ -1,5 +1,5 @@
-//! The rules that a read in one piece needs, each with its source and what goes wrong without it,
-//! and the quantities that may be adjusted.
+//! The rules that an atomic read needs, each with its source and what goes wrong without it, and the
+//! settings.
 
 use crate::protocol::SettingRange;
 use crate::protocol::descriptor_macros::{rules, settings};
@@ -48,7 +48,8 @@ rules! {
         protects [];
 }
 
-/// The setting `protocol`: readers check a counter and take no lock.
+/// The value of the `protocol` setting that selects the sequence lock: readers check a counter and take no
+/// lock.
 pub const PROTOCOL_SEQUENCE_LOCK: u32 = 1;
 
 settings! {

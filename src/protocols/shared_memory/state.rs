@@ -1,5 +1,5 @@
-//! The state of a node: the memory its words, its lock and its counter; a thread the operation that
-//! it is in the middle of, and little else.
+//! The state of a node. The memory node holds the words, the lock and the counter; a thread holds little more
+//! than the operation that it is executing.
 
 use super::message::{Access, AccessId, Content};
 use crate::model::ids::NodeId;
@@ -11,16 +11,18 @@ use stdx::sorted_map::SortedMap;
 /// One word of a register.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Word {
-    /// The write that stored it, for the eye and for the checkers: no thread compares it.
+    /// The number of the write that stored the word. Only the display and the invariant checks use it, no
+    /// thread.
     pub write: u64,
-    /// Its piece of the value; pieces are as long as the value, so that one sees whose they are.
+    /// The word's part of the value. Each word holds the whole value, so that one can see which write it is
+    /// from.
     pub value: Text,
 }
 
-/// The shared memory: what n1 is.
+/// The shared memory, which is the state of node n1.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Memory {
-    /// The words of each register; one never written has none.
+    /// The words of each register. A register that was never written has none.
     pub registers: SortedMap<Text, Vec<Option<Word>>>,
     /// The holder of the lock.
     pub lock: Option<NodeId>,
@@ -33,7 +35,7 @@ pub struct Memory {
 /// A client's put at the writer.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Write {
-    /// Counts the writes.
+    /// The sequence number of the write.
     pub number: u64,
     /// The client's request.
     pub request: Request,
@@ -42,13 +44,13 @@ pub struct Write {
 /// The state that survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// The number of times the node has started, so that no access is numbered twice.
+    /// The number of times the node has started, which keeps access identifiers unique across restarts.
     pub starts: u32,
-    /// n1: the memory.
+    /// The shared memory; used only at n1.
     pub memory: Memory,
-    /// The writer: how many writes it has begun.
+    /// At the writer: the number of writes that it has begun.
     pub writes: u64,
-    /// The writer: the write that it is in the middle of.
+    /// At the writer: the write in progress, recorded so that it can be finished after a crash.
     pub journal: Option<Write>,
     /// The writer: the last put of each session, so that a repeated put is written once.
     pub sessions: Sessions,
@@ -63,7 +65,7 @@ pub struct Node {
     pub disk: Disk,
     /// The number of accesses the thread has issued since its start.
     pub issued: u32,
-    /// The access that is not answered yet. There is never a second one.
+    /// The access that has not been answered yet. A thread has at most one.
     pub pending: Option<(AccessId, Access)>,
     /// The thread's present task.
     pub task: Option<Task>,
@@ -75,48 +77,49 @@ pub struct Node {
     pub answered: Option<Answered>,
     /// The number of its answers since its start.
     pub answers: u32,
-    /// The number of times it had to begin again because of the counter, since its start.
+    /// The number of times since its start that the thread had to retry a read because the counter had
+    /// changed.
     pub retries: u32,
 }
 
 /// The task of a thread.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Task {
-    /// For whom.
+    /// The read, write or recovery that the thread is carrying out.
     pub work: Work,
     /// The purpose of its pending access.
     pub step: Step,
     /// The words loaded so far.
     pub loaded: Vec<Option<Word>>,
-    /// The place of the word that is loaded or stored next.
+    /// The index of the word that is loaded or stored next.
     pub next: u32,
-    /// True if it holds the lock: from the answer that says so until it issues the release.
+    /// True if the thread holds the lock: from the answer that grants it until the thread issues the release.
     pub holds: bool,
-    /// True if a write has been released, which it should be at its end only.
+    /// True if a write has issued its release, which should happen only after its last word.
     pub is_released: bool,
-    /// The counter as it was loaded first.
+    /// The sequence lock's counter as it was loaded before the words.
     pub counter: Option<u64>,
 }
 
-/// For whom a thread is working.
+/// The kind of work that a thread is doing, with the client requests that it serves.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Work {
-    /// Clients read one register; there is at least one.
+    /// A read of one register, for one or more clients.
     Read(Vec<Request>),
-    /// A client writes.
+    /// A client's write.
     Write(Write),
-    /// Nobody: it restarted, and releases what it may hold.
+    /// Recovery after a restart: the thread releases what it may still hold. No client is waiting.
     Mend,
 }
 
 /// The purpose of a thread's pending access.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Step {
-    /// It takes the lock by compare-and-swap.
+    /// Takes the lock by compare-and-swap.
     Acquire,
-    /// It takes the lock in two steps: this one looks.
+    /// The first half of taking the lock non-atomically: loads the lock.
     Test,
-    /// It takes the lock in two steps: this one sets.
+    /// The second half of taking the lock non-atomically: stores the thread's name in it.
     Set,
     /// It waits a while before it tries again.
     Spin,
@@ -139,7 +142,7 @@ pub struct Seen {
     pub outcome: Outcome,
     /// The newest write among the words; `None` where the register was never written.
     pub write: Option<u64>,
-    /// True if the words are of several writes and do not agree.
+    /// True for a torn read: the words come from several writes and hold different values.
     pub is_torn: bool,
 }
 
@@ -172,7 +175,7 @@ impl Node {
 }
 
 impl Seen {
-    /// The value that words say together that were read one after the other.
+    /// The result of a read that loaded these words one after the other.
     pub fn of(words: &[Option<Word>]) -> Self {
         let value = |word: &Option<Word>| word.as_ref().map(|word| word.value.clone());
         let first = words.first().and_then(value);
@@ -187,7 +190,7 @@ impl Seen {
     }
 }
 
-/// The words side by side; once where all are the same.
+/// Formats the words' values side by side, or the value only once if all are the same.
 pub fn joined(words: &[Option<Word>]) -> String {
     let value = |word: &Option<Word>| {
         word.as_ref().map_or_else(|| "-".to_owned(), |word| word.value.to_string())

@@ -1,6 +1,6 @@
-//! The thread, access by access: it issues the next one only when the last
-//! one is answered. One operation at a time; others wait for their turn, but gets of one register
-//! that wait together are answered by one read.
+//! A thread's program, access by access: it issues the next access only when the last one is answered. It
+//! runs one operation at a time and queues the others, but queued gets of the same register are answered by
+//! one read.
 
 use super::message::{Access, AccessId, Content, Message, Place};
 use super::state::{Answered, Node, Seen, Step, Task, Word, Work, Write};
@@ -11,10 +11,10 @@ use crate::protocol::{Answer, Context, Request};
 
 type Ctx<'a> = Context<'a, SharedMemory>;
 
-/// The reader that the memory sends those who ask it to read.
+/// The reader thread to which the memory node redirects clients that ask it to read.
 const FIRST_READER: NodeId = NodeId(2);
 
-/// A client asks.
+/// Handles a client's request.
 pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
     let is_read = request.operation.is_read();
     let can_do = if is_read { context.me != MEMORY } else { context.me == WRITER };
@@ -40,7 +40,7 @@ pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
     {
         return answer(context, node, vec![request.clone()], seen);
     }
-    // A client waits for one operation at a time: of two, it has given up the older one.
+    // A client waits for one operation at a time, so a new request replaces its older one.
     match node.queue.iter_mut().find(|other| other.client == request.client) {
         Some(other) if order(other) < order(request) => *other = request.clone(),
         Some(_) => {}
@@ -51,7 +51,7 @@ pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
     }
 }
 
-/// A start after a crash: what the thread was in the middle of is finished or released.
+/// Recovers after a crash: finishes the interrupted write, or releases what the thread may still hold.
 pub fn recover(context: &mut Ctx<'_>, node: &mut Node) {
     let write = node.disk.journal.take();
     if let Some(write) = &write
@@ -60,7 +60,7 @@ pub fn recover(context: &mut Ctx<'_>, node: &mut Node) {
         node.disk.journal = Some(write.clone());
         return begin(context, node, Work::Write(write.clone()));
     }
-    // Of a sequence lock only a writer in the middle of a write holds something.
+    // With a sequence lock, only a writer in the middle of a write has anything to release.
     let may_hold = match has_counter(context) {
         true => write.is_some(),
         false => context.enforces(rules::RELEASE_OWN_LOCK),
@@ -74,7 +74,7 @@ fn has_counter(context: &Ctx<'_>) -> bool {
     context.setting(rules::PROTOCOL) == rules::PROTOCOL_SEQUENCE_LOCK
 }
 
-/// The request that has waited longest.
+/// Starts work on the request that has waited longest.
 fn take_next(context: &mut Ctx<'_>, node: &mut Node) {
     if node.queue.is_empty() {
         return;
@@ -85,7 +85,7 @@ fn take_next(context: &mut Ctx<'_>, node: &mut Node) {
     }
     node.disk.writes += 1;
     let write = Write { number: node.disk.writes, request };
-    // From here on a crash must not forget that words may be half written.
+    // Journal the write first, so that after a crash the writer knows that the words may be half written.
     node.disk.journal = Some(write.clone());
     begin(context, node, Work::Write(write));
 }
@@ -103,13 +103,14 @@ fn begin(context: &mut Ctx<'_>, node: &mut Node, work: Work) {
     enter(context, node, task);
 }
 
-/// Begins an attempt: the first access of the protocol.
+/// Begins an attempt at a task by issuing the first access of the locking protocol.
 fn enter(context: &mut Ctx<'_>, node: &mut Node, mut task: Task) {
     task.loaded.clear();
     task.next = 0;
     task.counter = None;
     if let Work::Read(reads) = &mut task.work {
-        // Whoever waits for the same words has asked before the first access: one read is for all.
+        // Queued reads of the same register arrived before this first access, so one read can answer them
+        // all.
         let is_same = |other: &mut Request| {
             other.operation.is_read() && other.operation.key() == reads[0].operation.key()
         };
@@ -154,14 +155,14 @@ fn spin(context: &mut Ctx<'_>, node: &mut Node, mut task: Task) {
     context.arm(SPIN, wait_ms, 2 * wait_ms);
 }
 
-/// The wait is over.
+/// Handles the spin timer: the thread tries again.
 pub fn on_spin_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     if let Some(task) = node.task.take_if(|task| task.step == Step::Spin) {
         enter(context, node, task);
     }
 }
 
-/// An access or its answer may be lost: issues it again under its number.
+/// Issues the pending access again with the same identifier, since it or its answer may have been lost.
 pub fn on_reissue_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     if let Some((id, access)) = node.pending.clone() {
         context.send(MEMORY, Message::Access { id, access });
@@ -170,7 +171,7 @@ pub fn on_reissue_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     }
 }
 
-/// The memory answers. An answer to an access that is over comes to nobody.
+/// Handles the memory's `Answer`. An answer to an access that is no longer pending is ignored.
 pub fn on_answer(context: &mut Ctx<'_>, node: &mut Node, id: AccessId, content: &Content) {
     if node.pending.as_ref().is_none_or(|(pending, _)| *pending != id) {
         return;
@@ -195,14 +196,14 @@ pub fn on_answer(context: &mut Ctx<'_>, node: &mut Node, id: AccessId, content: 
             touch(context, node, task);
         }
         (Step::After, Content::Count(count)) => on_count_after(context, node, task, *count),
-        // Too early a release, with words still to be written; otherwise the end.
+        // A write that released too early still has words to store. Otherwise `touch` finishes it.
         (Step::Release, _) if matches!(task.work, Work::Write(_)) => touch(context, node, task),
         _ => finish(context, node, task),
     }
 }
 
 fn on_owner(context: &mut Ctx<'_>, node: &mut Node, task: Task, owner: Option<NodeId>) {
-    // Its own name is there where it crashed as the holder.
+    // The lock holds the thread's own name if it crashed while holding the lock.
     let is_own = owner == Some(context.me);
     if is_own && context.enforces(rules::RELEASE_OWN_LOCK) {
         return enter_locked(context, node, task);
@@ -222,14 +223,14 @@ fn enter_locked(context: &mut Ctx<'_>, node: &mut Node, mut task: Task) {
     touch(context, node, task);
 }
 
-/// The counter before the words.
+/// Handles the value of the counter that was loaded before the words.
 fn on_count(context: &mut Ctx<'_>, node: &mut Node, mut task: Task, count: u64) {
     let is_odd = !count.is_multiple_of(2);
     task.counter = Some(count);
     match &task.work {
         Work::Read(_) if is_odd => spin(context, node, task),
         Work::Read(_) => touch(context, node, task),
-        // It is odd already where the writer crashed in the middle.
+        // The counter is already odd if the writer crashed in the middle of a write.
         Work::Write(_) if !is_odd && context.enforces(rules::COUNTER_ODD_WHILE_WRITING) => {
             let odd = Access::Store(Place::Counter, Content::Count(count + 1));
             issue(context, node, task, Step::Odd, odd);
@@ -240,7 +241,8 @@ fn on_count(context: &mut Ctx<'_>, node: &mut Node, mut task: Task, count: u64) 
     }
 }
 
-/// The counter after the words: it must be even, and what it was before.
+/// Handles the value of the counter that was loaded after the words: the read is retried unless the counter
+/// is even and unchanged.
 fn on_count_after(context: &mut Ctx<'_>, node: &mut Node, task: Task, count: u64) {
     if count.is_multiple_of(2) && task.counter.is_none_or(|before| before == count) {
         return finish(context, node, task);
@@ -249,7 +251,7 @@ fn on_count_after(context: &mut Ctx<'_>, node: &mut Node, task: Task, count: u64
     enter(context, node, task);
 }
 
-/// Loads or stores the next word; after the last one what the protocol wants at the end.
+/// Loads or stores the next word. After the last word, runs the protocol's closing step.
 fn touch(context: &mut Ctx<'_>, node: &mut Node, task: Task) {
     let is_last_done = task.next >= context.setting(rules::WORDS);
     match &task.work {
@@ -273,7 +275,7 @@ fn touch(context: &mut Ctx<'_>, node: &mut Node, task: Task) {
     }
 }
 
-/// True if others are kept out by this thread, and must be let in again.
+/// True if this thread keeps others out, by the lock or the counter, and so must release it.
 fn must_release(context: &Ctx<'_>, task: &Task) -> bool {
     let is_counted = has_counter(context) && matches!(task.work, Work::Write(_));
     task.holds || (is_counted && !task.is_released)
@@ -290,7 +292,7 @@ fn end_words(context: &mut Ctx<'_>, node: &mut Node, task: Task) {
     finish(context, node, task);
 }
 
-/// Lets the others in: the lock is free, or the counter even and higher than before.
+/// Lets other threads in: frees the lock, or raises the counter to an even value.
 fn release(context: &mut Ctx<'_>, node: &mut Node, mut task: Task) {
     let (place, content) = match task.counter {
         Some(count) => (Place::Counter, Content::Count((count | 1) + 1)),
@@ -301,7 +303,7 @@ fn release(context: &mut Ctx<'_>, node: &mut Node, mut task: Task) {
     issue(context, node, task, Step::Release, Access::Store(place, content));
 }
 
-/// The operation is done.
+/// Completes a task, answers its clients, and starts on the next request.
 fn finish(context: &mut Ctx<'_>, node: &mut Node, task: Task) {
     match task.work {
         Work::Read(reads) => answer(context, node, reads, Seen::of(&task.loaded)),
@@ -332,6 +334,6 @@ fn answer(context: &mut Ctx<'_>, node: &mut Node, requests: Vec<Request>, seen: 
 }
 
 fn reply(context: &mut Ctx<'_>, request: &Request, outcome: Outcome) {
-    // Registers share no order in which the answer would have a place.
+    // Different registers share no total order of operations, so the answer has no position in one.
     context.reply(request, Answer::Done { outcome, as_of: 0 });
 }

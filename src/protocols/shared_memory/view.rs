@@ -1,4 +1,4 @@
-//! The view of a node for a person.
+//! What the page displays for a node of shared memory.
 
 use super::state::{Disk, Node, Step, Task, Work, joined};
 use super::{MEMORY, WRITER};
@@ -6,10 +6,10 @@ use crate::model::picture::StoredValue;
 use crate::model::view::{Field, LOG_CELLS_MAX, LogCell, LogView, NodeView, Shape, WholeLog};
 use stdx::{Phrase, phrase};
 
-/// The most registers that stand in the node itself.
+/// The maximum number of registers shown as badges on a node.
 const BADGES_MAX: usize = 2;
 
-/// A running node.
+/// What the page shows of a running node.
 pub fn node_view(node: &Node) -> NodeView {
     let mut view = disk_fields(&node.disk, node.me == MEMORY);
     if node.me == MEMORY {
@@ -51,14 +51,14 @@ pub fn node_view(node: &Node) -> NodeView {
     view
 }
 
-/// The view of a crashed node, of which the disk is left.
+/// What the page shows of a crashed node: only the contents of its disk.
 pub fn disk_view(disk: &Disk) -> NodeView {
     let memory = &disk.memory;
     let is_memory = !memory.performed.is_empty() || !memory.registers.is_empty();
     NodeView { role: "crashed", ..disk_fields(disk, is_memory) }
 }
 
-/// True if a thread holds the lock, as it believes.
+/// True if a thread believes that it holds the lock.
 pub fn holds(node: &Node) -> bool {
     node.task.as_ref().is_some_and(|task| task.holds)
 }
@@ -86,7 +86,7 @@ fn disk_fields(disk: &Disk, is_memory: bool) -> NodeView {
         }
         view.data.push(Field::new(&**key, value));
     }
-    // After the registers, which matter most where room is scarce.
+    // These come after the registers, which matter most when space is short.
     if is_memory {
         view.badges.extend(memory.lock.map(|owner| phrase!("lock {0}", owner)));
         view.badges.extend((memory.counter > 0).then(|| phrase!("seq {0}", memory.counter)));
@@ -111,7 +111,8 @@ fn cells(disk: &Disk) -> Vec<LogCell> {
     super::figure::words(disk).iter().map(cell).collect()
 }
 
-/// The writes that all words are from; and the last word of a register that is whole.
+/// The memory in outline, displayed as a log: the write that each word is from and, as the commit index, the
+/// last word of a register that is not half written.
 pub fn whole_log(disk: &Disk) -> WholeLog {
     let cells = cells(disk);
     let committed = cells.iter().rev().find(|cell| cell.committed).map_or(0, |cell| cell.index);

@@ -1,4 +1,4 @@
-//! Shared memory's words for a step.
+//! The sentences that describe a step of a shared-memory node.
 
 use super::message::{Access, Content, Place};
 use super::state::{Memory, Step, Task, Work};
@@ -48,7 +48,7 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
     })
 }
 
-/// The crash of a thread that has no write to finish.
+/// Describes the crash of a thread that has no write to finish.
 fn thread_crash(step: &NodeStep<'_>) -> Option<Wording> {
     let thread = step.state_before::<SharedMemory>().filter(|_| step.node != MEMORY)?;
     Some(does(match &thread.task {

@@ -1,4 +1,4 @@
-//! Reads SQL for both databases, and tries it at every level.
+//! Parses a SQL script for both databases, and tries to run it at every isolation level.
 
 use std::sync::Arc;
 
@@ -14,19 +14,21 @@ const USUAL: &str = include_str!("usual.sql");
 /// The number of [`Edition::Second`] in scenarios and links.
 const VERSION: u32 = 2;
 
-/// For each level, the run before its first step, or the reason why that level cannot run the text.
+/// For each isolation level, the run before its first step, or the reason why that level cannot run the
+/// script.
 pub type Starts = [Result<Run, Refusal>; LEVELS.len()];
 
-/// The starts of a text. They differ only for a stored text of the first version.
+/// The initial runs of a script, as read by its own version and by the latest one. They differ only for a
+/// stored script of the first version.
 #[derive(Debug)]
 pub struct Readings {
-    /// For the run itself.
+    /// The initial runs under the script's own version, used for the scenario's run itself.
     pub own: Starts,
-    /// For every other run of the text, and for the search.
+    /// The initial runs under the latest version, used for every other run of the script and for the search.
     pub latest: Starts,
 }
 
-/// A text is accepted if at least one level can run it.
+/// Builds the protocol definition for a SQL script. A script is accepted if at least one level can run it.
 pub(super) fn define(source: Source<'_>) -> Result<Definition, Fault> {
     let at_start = |message| Fault { line: 1, column: 1, message };
     let (text, version) = match source {
@@ -55,7 +57,7 @@ pub(super) fn define(source: Source<'_>) -> Result<Definition, Fault> {
         false => latest.clone(),
     };
     if starts.iter().all(Result::is_err) {
-        // The dialect that reads further is probably the one that the user meant.
+        // Report the error of the dialect that parsed further, which is probably the one that the user meant.
         let refusals = starts.iter().filter_map(|start| start.as_ref().err());
         refusals.max_by_key(|it| (it.line(), it.column())).map(fault).map_or(Ok(()), Err)?;
     }
@@ -87,7 +89,8 @@ fn starts_of(text: &str, edition: Edition) -> Starts {
     })
 }
 
-/// The start of a run. Some refusals depend on values, so this also runs the written order.
+/// Creates the initial run of a script at one isolation level. Some errors depend on values, so this also
+/// tries the statements in the order in which they are written.
 fn tried(script: Arc<Script>, isolation: Isolation) -> Result<Run, Refusal> {
     let start = Run::new(Arc::clone(&script), isolation)?;
     let likeliest =

@@ -1,4 +1,4 @@
-//! The descriptor of the SQL subject, and its levels.
+//! The protocol descriptor for SQL scripts, and the isolation levels that they can run at.
 
 use sql::Database::{MySql, PostgreSql};
 use sql::Isolation::{ReadCommitted, ReadUncommitted, RepeatableRead, Serializable};

@@ -1,5 +1,5 @@
-//! Pasted SQL as a subject. The one node is a database server with its connections, as `crates/sql` models
-//! them. The action `step-T1` lets the first connection send its next statement.
+//! Runs a user's SQL script as a protocol. The one node is a database server with its connections, as
+//! `crates/sql` models them. The action `step-T1` lets the first connection send its next statement.
 
 mod definition;
 mod descriptor;
@@ -28,7 +28,7 @@ pub const SERVER: NodeId = NodeId(0);
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Sql;
 
-/// The script, as a definition brings it.
+/// The node's disk, which holds the parsed script from the protocol definition.
 #[derive(Clone, Debug, Default)]
 pub struct Disk(pub Option<Arc<Readings>>);
 
@@ -38,17 +38,17 @@ pub struct Node {
     pub run: Run,
 }
 
-/// The connections and the server exchange no messages in the world.
+/// An empty message type: the connections and the server exchange no simulated messages.
 #[derive(Clone, Debug, Hash)]
 pub(crate) enum NoMessage {}
 
-/// The script is the same in all states of a run.
+/// Hashes nothing, because the script is the same in all states of a run.
 impl Hash for Disk {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
-/// Links store this hash, so it avoids the model's internals. The steps determine the state, and the
-/// replies reveal a corrected result.
+/// Links store this hash, so it avoids the model's internals. The steps determine the state, and the replies
+/// are included so that the hash changes if a correction to the model changes a result.
 impl Hash for Node {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         for step in self.run.steps() {

@@ -10,7 +10,7 @@ use crate::model::operation::Outcome;
 use crate::protocol::{Answer, Request};
 use crate::protocols::bank::{self, State, Tx, Vote};
 
-/// A client asks for a transaction.
+/// Handles a client's request for a transaction.
 pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
     if let Some(outcome) = node.disk.register.outcome_of(&node.disk.shard, request) {
         return context.reply(request, Answer::Done { outcome, as_of: 0 });
@@ -41,7 +41,7 @@ fn arm(context: &mut Ctx<'_>) {
     context.arm(VOTES, wait_ms, wait_ms);
 }
 
-/// A participant votes.
+/// Handles a participant's `Vote`.
 pub fn on_vote(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, tx: Tx, vote: Vote) {
     let Some(voting) = node.voting.get_mut(&tx) else { return };
     let Some(record) = node.disk.shard.records.get(&tx) else { return };
@@ -49,7 +49,7 @@ pub fn on_vote(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, tx: Tx, vot
         Ok(()) => {
             voting.yes.insert(from);
             let all = record.participants.without(voting.yes).is_empty();
-            // A site that took over may have won this one for the side that aborts.
+            // A site that took over may already have made the coordinator pre-abort.
             let is_free = record.state == State::Begun;
             if is_free && (!context.enforces(rules::COMMIT_NEEDS_EVERY_YES) || all) {
                 pre_commit(context, node, tx);
@@ -65,7 +65,7 @@ pub fn on_vote(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, tx: Tx, vot
     }
 }
 
-/// Phase 2: all have voted yes, and all shall know it before anyone commits.
+/// Starts phase 2 after all have voted yes, so that the sites learn this before anyone commits.
 fn pre_commit(context: &mut Ctx<'_>, node: &mut Node, tx: Tx) {
     node.voting.remove(&tx);
     if context.enforces(rules::PRE_COMMIT_FIRST) {
@@ -75,7 +75,8 @@ fn pre_commit(context: &mut Ctx<'_>, node: &mut Node, tx: Tx) {
     }
 }
 
-/// A vote is missing too long. Nobody has pre-committed: that begins here.
+/// Aborts the transactions whose votes are overdue. That is safe, because no site can have pre-committed
+/// before the coordinator has all votes.
 pub fn on_votes_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     let silent: Vec<Tx> =
         node.voting.iter().filter(|(_, voting)| !voting.is_fresh).map(|(tx, _)| *tx).collect();
@@ -90,7 +91,7 @@ pub fn on_votes_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     }
 }
 
-/// Tells the client, once, and remembers what it was told.
+/// Answers the client, only once, and records the answer.
 pub fn answer(context: &mut Ctx<'_>, node: &mut Node, request: &Request, outcome: Outcome) {
     if node.disk.register.settle(request, &outcome) {
         context.reply(request, Answer::Done { outcome, as_of: 0 });

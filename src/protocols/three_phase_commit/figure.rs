@@ -1,4 +1,4 @@
-//! The figure of three-phase commit: the three phases, every site's state, and who counts whom.
+//! The figure of three-phase commit: the three phases, every site's state, and which sites each has counted.
 
 use super::state::sites;
 use super::{Message, Quorums, ThreePhaseCommit};
@@ -12,7 +12,7 @@ use stdx::{Say, phrase};
 
 type Seen<'a> = Observation<'a, ThreePhaseCommit>;
 
-/// The colours of a side that is only taken, and of the two outcomes.
+/// The colour of a site that has pre-committed or pre-aborted. The next two are those of the final outcomes.
 const SIDE_COLOUR: u64 = 2;
 const COMMIT_COLOUR: u64 = 3;
 const ABORT_COLOUR: u64 = 5;
@@ -46,11 +46,11 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     figure
 }
 
-/// The three phases, as far as the site that is furthest has come.
+/// The progress track of the three phases, filled as far as the most advanced site has come.
 fn phases(seen: &Seen<'_>, tx: Option<Tx>) -> Part {
     let state = |id| seen.disk(id).shard.state(tx?);
     let is_decided = |id| state(id).is_some_and(State::is_decided);
-    // A decision overwrites the side that a site took.
+    // A decision overwrites the pre-commit or pre-abort state, so look for that in earlier states.
     let was_taken = |side| {
         let has = |past: Seen<'_>| {
             past.ids().any(|id| tx.and_then(|tx| past.disk(id).shard.state(tx)) == Some(side))
@@ -82,7 +82,8 @@ fn phases(seen: &Seen<'_>, tx: Option<Tx>) -> Part {
     } else {
         reached(tx.is_some(), has_ended || second.is_some())
     };
-    // A site that collects states before any side is taken has replaced the coordinator's count of votes.
+    // If a site collects states before any has pre-committed or pre-aborted, show a takeover instead of the
+    // vote.
     let collects = |id| tx.zip(seen.node(id)).is_some_and(|(tx, it)| it.heard.contains_key(&tx));
     let is_takeover = is_pre_abort || (second.is_none() && !has_ended && seen.ids().any(collects));
     let first = match is_takeover {
@@ -171,14 +172,15 @@ fn yes_votes(record: &Record, yes: NodeSet) -> Tally {
     Tally::new("yes votes", record.participants.len(), yes)
 }
 
-/// The sites that this one knows to be on its side; before it has one, those that have told their state.
+/// The tally of the sites that this one knows to share its pre-commit or pre-abort state. Before it has such
+/// a state, the tally of those that have reported theirs.
 fn heard(seen: &Seen<'_>, id: NodeId, tx: Tx, record: &Record) -> Option<Tally> {
     let ((heard, own), after) = seen.remembered(id, |past| {
         let node = past.node(id)?;
         Some((node.heard.get(&tx)?, node.disk.shard.state(tx)?))
     })?;
     let last = after.and_then(|after| after.received(id));
-    // A site that was told the outcome has not decided by its own count.
+    // A site that received the decision from another did not reach it by counting.
     if let Some((_, Message::Decision { .. })) = last {
         return None;
     }

@@ -1,4 +1,4 @@
-//! Invariants of three-phase commit: those of the bank, fed from the disks.
+//! Invariants of three-phase commit. They are those of the `bank` module, checked on the nodes' disks.
 
 use super::ThreePhaseCommit;
 use crate::model::ids::NodeId;
@@ -9,7 +9,7 @@ use stdx::Phrase;
 /// All invariants.
 pub const INVARIANTS: &[Invariant] = bank::INVARIANTS;
 
-/// Looks at the cluster after `touched` changed.
+/// Updates the history variables and checks the invariants after an event at node `touched`.
 pub fn observe(
     ghost: &mut bank::Ghost,
     cluster: &Cluster<'_, ThreePhaseCommit>,

@@ -20,14 +20,14 @@ pub enum Message {
         /// The participants.
         participants: NodeSet,
     },
-    /// Yes or no.
+    /// A participant's answer to `Prepare`: yes or no.
     Vote {
         /// The transaction.
         tx: Tx,
         /// The vote.
         vote: Vote,
     },
-    /// Phase 2: "All have voted yes"; also of a site that took over.
+    /// Phase 2: announces that all have voted yes. Sent by the coordinator, or by a site that took over.
     PreCommit {
         /// The transaction.
         tx: Tx,
@@ -41,17 +41,17 @@ pub enum Message {
     Acknowledge {
         /// The transaction.
         tx: Tx,
-        /// Its state here.
+        /// The transaction's state at the sender.
         state: State,
     },
     /// Phase 3: the decision.
     Decision {
         /// The transaction.
         tx: Tx,
-        /// Commit or abort.
+        /// True for commit, false for abort.
         commit: bool,
     },
-    /// A site that took over asks how far the others are.
+    /// A site that took over asks another for its state in the transaction.
     Inquiry {
         /// The transaction.
         tx: Tx,
@@ -96,7 +96,7 @@ impl Message {
         }
     }
 
-    /// The message in words.
+    /// The text on the message's arrow, and its details.
     pub fn label(&self) -> MessageLabel {
         let mut fields = vec![Field::new("transaction", self.tx())];
         let what = match self {

@@ -1,44 +1,44 @@
 //! Three-phase commit: like two-phase commit, but the others can mostly go on when the coordinator crashes.
 //!
-//! **Problem.** A transaction takes effect on all its shards or on none, and those that are left
-//! can end it when the coordinator is crashed, if they are enough and agree on a side.
+//! **Problem.** A transaction takes effect on all its shards or on none. While the coordinator is down, the
+//! remaining sites can end it, if there are enough of them on the same *side*: pre-committed or pre-aborted.
 //!
-//! **Roles.** n1 is the *coordinator*, all other nodes are shards of the [`super::bank`] and take
-//! part as *participants*. Coordinator and participants together are a transaction's *sites*.
+//! **Roles.** n1 is the *coordinator*, all other nodes are shards of the [`super::bank`] and take part as
+//! *participants*. Coordinator and participants together are a transaction's *sites*.
 //!
-//! **Phases.** [`coordinator`]: in phase 1 all vote, as in two-phase commit. In phase 2 the
-//! coordinator sends pre-commit: all have voted yes. Only when enough sites have acknowledged that,
-//! phase 3 commits. So nobody has committed while another site that could abort is still uncertain.
-//! [`termination`]: a site that hears nothing takes over. It asks all others how far they are. If
-//! one knows the decision, that is it. If one has pre-committed, all yes votes are in, and it leads
-//! the others to commit. If all are uncertain, nobody has committed, and it leads them to abort.
+//! **Phases.** [`coordinator`]: in phase 1 all vote, as in two-phase commit. In phase 2 the coordinator sends
+//! pre-commit: all have voted yes. Phase 3 commits only when enough sites have acknowledged that. So nobody
+//! has committed while another site that could abort is still uncertain. [`termination`]: a site that hears
+//! nothing takes over, and asks all others for their state. If one knows the decision, that decision stands.
+//! If one has pre-committed, all votes were yes, and it leads the others to commit. If all are uncertain,
+//! nobody has committed, and it leads them to abort.
 //!
-//! **What it takes for granted.** Skeen's first protocol (1981) takes whoever is silent for crashed, and
-//! those that are heard decide. With the rule `quorum-termination` off that is this protocol: a partition
-//! splits it, and so do crashes alone, where a site comes back, hears nobody and decides by itself. (After a
-//! failure of all sites it would have to wait for the last one that failed.) His second (1982), the
-//! default here, asks for a quorum: Vc of the V sites pre-committed to commit, Va of them pre-aborted to
-//! abort, Vc + Va > V. No site is ever on both sides, so both quorums are never there.
+//! **Assumptions.** Skeen's first protocol (1981) assumes that a silent site has crashed, and lets the sites
+//! that respond decide. That is what this protocol does with the rule `quorum-termination` off. A partition
+//! then leads to conflicting decisions, and so do crashes alone, if a site restarts, hears nobody and decides
+//! by itself. (After a failure of all sites it would have to wait for the last one that failed.) His second
+//! (1982), the default here, requires a quorum: Vc of the V sites pre-committed to commit, Va of them
+//! pre-aborted to abort, Vc + Va > V. No site is ever on both sides, so the two quorums never both exist.
 //!
-//! **What it cannot do.** A minority that is cut off must wait. So must a quorum that is up and connected,
-//! where some of its sites have pre-committed and others pre-aborted and neither are enough: several failures
-//! in a row lead there, or one and a slow message. Keidar and Dolev (1998) describe it, and a protocol that
-//! lets a connected quorum always go on; Paxos Commit does, too.
+//! **What it cannot do.** A minority that is cut off must wait. So must a quorum that is up and connected, if
+//! some of its sites have pre-committed and others pre-aborted and neither group is large enough. Several
+//! failures in a row can cause this, or one failure and a slow message. Keidar and Dolev (1998) describe it,
+//! and a protocol in which a connected quorum can always proceed; that is also true of Paxos Commit.
 //!
-//! **Why it is safe**, in one breath: a commit needs Vc sites that pre-committed and an abort Va
-//! that pre-aborted, or one that never voted yes; the two sets would share a site, sites never
-//! change sides, and pre-committing begins only when every vote was yes. Every sentence that this
-//! needs is one of [`rules::RULES`].
+//! **Why it is safe.** A commit needs Vc sites that pre-committed, and an abort needs Va that pre-aborted or
+//! one that never voted yes. The two sets would share a site, but sites never change sides, and
+//! pre-committing begins only when every vote was yes. Each condition that this argument needs is one of
+//! [`rules::RULES`].
 //!
-//! **Lost disks** break it: a site that has forgotten its side helps the other one.
+//! **Lost disks** break it: a site that has forgotten its side can join the other quorum.
 //!
-//! **Left out.** No election: whoever's timer fires first takes over, and two at once do no harm.
-//! Transactions begin at n1 alone; while it is crashed those under way end, and new ones wait. The
-//! rules of isolation and of restarts are those of two-phase commit, and can be switched off there.
+//! **Left out.** There is no election: the site whose timer fires first takes over, and two at once do no
+//! harm. Transactions begin only at n1; while it is down, those in progress end and new ones wait. The rules
+//! of isolation and of restarts are those of two-phase commit, and can be switched off there.
 //!
-//! **Source.** Skeen, *Nonblocking Commit Protocols*, SIGMOD 1981; Skeen, *A Quorum-Based Commit
-//! Protocol*, Berkeley Workshop 1982; Bernstein, Hadzilacos and Goodman 1987, chapter 7 ("BHG"); Keidar and
-//! Dolev, *Increasing the Resilience of Distributed and Replicated Database Systems*, JCSS 57(3), 1998.
+//! **Source.** Skeen, *Nonblocking Commit Protocols*, SIGMOD 1981; Skeen, *A Quorum-Based Commit Protocol*,
+//! Berkeley Workshop 1982; Bernstein, Hadzilacos and Goodman 1987, chapter 7 ("BHG"); Keidar and Dolev,
+//! *Increasing the Resilience of Distributed and Replicated Database Systems*, JCSS 57(3), 1998.
 
 mod coordinator;
 mod figure;
@@ -67,14 +67,14 @@ use crate::protocol::{Answer, Cluster, Context, Descriptor, Protocol, Request, T
 use consistency::Model;
 use stdx::Phrase;
 
-/// The coordinator no longer waits for votes.
+/// The timer on which the coordinator stops waiting for votes.
 pub const VOTES: TimerId = TimerId(0);
-/// A site takes over.
+/// The timer on which a site with an undecided transaction takes over from the coordinator.
 pub const IN_DOUBT: TimerId = TimerId(1);
 
 type Ctx<'a> = Context<'a, ThreePhaseCommit>;
 
-/// The protocol; all that varies is in the scenario's rules and settings.
+/// The three-phase commit protocol. It has no fields: the scenario's rules and settings configure it.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ThreePhaseCommit;
 
@@ -171,7 +171,7 @@ impl Protocol for ThreePhaseCommit {
                 coordinator::on_request(context, node, request);
             };
         }
-        // A site that knows the decision can tell it while n1 is crashed.
+        // A site that knows the decision can answer the client even while n1 is down.
         match node.disk.shard.outcome_of(request) {
             Some(outcome) => context.reply(request, Answer::Done { outcome, as_of: 0 }),
             None => context.reply(request, Answer::Redirect(Some(place))),
@@ -205,7 +205,7 @@ impl Protocol for ThreePhaseCommit {
             Message::Prepare { .. } | Message::Decision { .. } => true,
             Message::Vote { .. } => rules.contains(rules::DURABLE_VOTE),
             Message::Acknowledge { .. } => rules.contains(rules::DURABLE_PRE_COMMIT),
-            // They promise nothing of the sender.
+            // These make no claim about the sender's own state, so they need not wait for its disk.
             Message::PreCommit { .. } | Message::PreAbort { .. } | Message::Inquiry { .. } => false,
         }
     }
@@ -218,7 +218,7 @@ impl Protocol for ThreePhaseCommit {
         match message {
             Message::Vote { tx, .. } => !node.voting.contains_key(tx),
             Message::Acknowledge { .. } | Message::Decision { .. } => is_decided,
-            // These are always answered.
+            // These always cause a reply, so they are never obsolete.
             Message::Prepare { .. }
             | Message::PreCommit { .. }
             | Message::PreAbort { .. }
@@ -265,7 +265,7 @@ impl Protocol for ThreePhaseCommit {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
-        // What a site was told before it crashed is no news beside the others' way on without it.
+        // Omit messages delivered to a site that has since crashed: what matters is how the others continue.
         super::arrows::with_chosen(figure::figure(seen), seen, |(_, to), _, has_arrived| {
             !has_arrived || seen.node(to).is_some()
         })
@@ -332,7 +332,7 @@ impl Protocol for ThreePhaseCommit {
         vec![Meter { name: "shards that take over", value: in_doubt as u64, of: shards }]
     }
 
-    /// `a=100 b=50`: the accounts of a shard.
+    /// Parses an initial disk such as `a=100 b=50`, which lists the accounts of a shard.
     fn parse_disk(&self, words: &[&str], _: u16) -> Result<Disk, Phrase> {
         Ok(Disk { shard: bank::parse_accounts(words)?, ..Disk::default() })
     }

@@ -1,5 +1,5 @@
-//! A site as it is spoken to: it votes, takes a side when it is told, learns decisions, and says
-//! how far it is.
+//! How a site responds to messages: it votes, pre-commits or pre-aborts on request, learns decisions, and
+//! reports its state.
 
 use super::message::Message;
 use super::state::Node;
@@ -32,15 +32,15 @@ pub fn on_prepare(
     context.send(from, Message::Vote { tx, vote });
 }
 
-/// A site is told to take a side: `PreCommitted` or `PreAborted`.
+/// Handles a `PreCommit` or `PreAbort`, which asks the site to enter the state `side`.
 pub fn on_side(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, tx: Tx, side: State) {
     let Some(record) = node.disk.shard.records.get_mut(&tx) else {
-        // It has not voted: nobody can have all the votes.
+        // This site has not voted, so no site can have all the votes. Treat the message as an inquiry.
         return on_inquiry(context, node, from, tx);
     };
     match record.state {
         State::Begun | State::Prepared => record.state = side,
-        // Its place in one quorum has been counted, perhaps.
+        // A site must not change sides, because it may already have been counted in the other quorum.
         State::PreCommitted | State::PreAborted
             if record.state != side && !context.enforces(rules::NEVER_BOTH_SIDES) =>
         {
@@ -52,9 +52,9 @@ pub fn on_side(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, tx: Tx, sid
     on_inquiry(context, node, from, tx);
 }
 
-/// Another site asks how far this one is.
+/// Handles an `Inquiry`: replies with this site's state, or with the decision if it knows it.
 pub fn on_inquiry(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, tx: Tx) {
-    // Not having voted, it may still say no, and so settles the matter.
+    // A site that has not voted may still abort on its own, which decides the transaction.
     let state = node.disk.shard.state(tx).unwrap_or_else(|| {
         node.disk.shard.decide(tx, false);
         State::Aborted
@@ -69,9 +69,9 @@ pub fn on_inquiry(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, tx: Tx) 
     );
 }
 
-/// The decision.
+/// Handles a `Decision`.
 pub fn on_decision(context: &mut Ctx<'_>, node: &mut Node, tx: Tx, commit: bool) {
-    // A commit that it knows nothing of it has forgotten: there is nothing that it could do.
+    // A site without a record of a committed transaction has lost that record, and has nothing to apply.
     if !commit || node.disk.shard.state(tx).is_some() {
         termination::decide(context, node, tx, commit);
     }

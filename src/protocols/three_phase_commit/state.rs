@@ -10,7 +10,7 @@ use stdx::sorted_map::SortedMap;
 pub struct Disk {
     /// Accounts, and a record of each transaction.
     pub shard: Shard,
-    /// At n1: numbers given, and what clients were told.
+    /// At n1: the transaction numbers issued so far, and the answers given to clients.
     pub register: Register,
 }
 
@@ -19,12 +19,12 @@ pub struct Disk {
 pub struct Node {
     /// The state that survives a crash.
     pub disk: Disk,
-    /// True if it begins transactions.
+    /// True if this node is the coordinator, which begins transactions.
     pub coordinates: bool,
     /// At n1: the transactions being voted on.
     pub voting: SortedMap<Tx, Voting>,
-    /// For each transaction that this site wants to bring to its end: how far the sites are, as
-    /// far as it has heard. What a site said stays true: it never changes sides.
+    /// For each transaction that this site is trying to finish: the latest state that each other site has
+    /// reported. A report stays valid, because a site never switches between pre-commit and pre-abort.
     pub heard: SortedMap<Tx, SortedMap<NodeId, State>>,
     /// Reads of its accounts.
     pub reads: Reads,
@@ -35,31 +35,31 @@ pub struct Node {
 pub struct Voting {
     /// The sites that have voted yes.
     pub yes: NodeSet,
-    /// True if it began after the timer did, and so has time until it fires again.
+    /// True if the transaction began after the vote timer was set, and so is not aborted at the next timeout.
     pub is_fresh: bool,
 }
 
-/// The number of sites it takes, of all sites of a transaction.
+/// The quorum sizes for committing and for aborting a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Quorums {
-    /// All sites: V.
+    /// V, the total number of sites.
     pub sites: u32,
-    /// To commit: Vc.
+    /// Vc, the number of pre-committed sites needed to commit.
     pub commit: u32,
-    /// To abort: Va.
+    /// Va, the number of pre-aborted sites needed to abort.
     pub abort: u32,
 }
 
 impl Quorums {
-    /// Vc + Va = V + 1: two quorums share a site, and when every site has taken a side one of the
-    /// quorums is there.
+    /// Chooses sizes with Vc + Va = V + 1. A commit and an abort quorum then always overlap, and one of them
+    /// exists once every site has pre-committed or pre-aborted.
     pub fn of(sites: u32) -> Self {
         let abort = sites / 2 + 1;
         Quorums { sites, commit: sites + 1 - abort, abort }
     }
 }
 
-/// The sites of a transaction: who votes, and the coordinator.
+/// The sites of a transaction: its participants and the coordinator.
 pub fn sites(participants: NodeSet) -> NodeSet {
     participants.union(NodeSet::of(COORDINATOR))
 }

@@ -1,6 +1,6 @@
-//! The end of a transaction: the coordinator leads to it, and where the coordinator is silent any
-//! site takes over (Skeen 1981; with quorums Skeen 1982). Several may do so at once: a site
-//! never changes sides, so two that take over can only help each other or wait.
+//! The termination protocol. The coordinator drives a transaction to its decision, and if the coordinator is
+//! silent any site takes over (Skeen 1981; with quorums Skeen 1982). Several may do so at once: a site never
+//! switches between pre-commit and pre-abort, so two that take over can only help each other or wait.
 
 use super::message::Message;
 use super::state::{Node, Quorums, sites};
@@ -10,7 +10,7 @@ use crate::model::operation::Outcome;
 use crate::protocols::bank::{self, COORDINATOR, State, Tx};
 use stdx::sorted_map::SortedMap;
 
-/// Waits for news.
+/// Sets the timer after which a site with an undecided transaction takes over.
 pub fn arm(context: &mut Ctx<'_>) {
     let wait_ms = context.setting(rules::IN_DOUBT_MS);
     context.arm(IN_DOUBT, wait_ms, wait_ms + wait_ms / 2);
@@ -22,14 +22,14 @@ fn sites_of(node: &Node, tx: Tx) -> NodeSet {
     sites(record.map_or_else(NodeSet::default, |record| record.participants))
 }
 
-/// The coordinator has all votes: it pre-commits and asks all others to.
+/// Pre-commits at the coordinator once it has all votes, and asks all other sites to pre-commit.
 pub fn lead_to_commit(context: &mut Ctx<'_>, node: &mut Node, tx: Tx) {
     node.heard.insert(tx, SortedMap::new());
     take_side(context, node, tx, State::PreCommitted, sites_of(node, tx));
     count(context, node, tx);
 }
 
-/// Takes a side and asks these sites to take the same.
+/// Enters the state `side` (pre-committed or pre-aborted), and asks the sites in `to` to do the same.
 fn take_side(context: &mut Ctx<'_>, node: &mut Node, tx: Tx, side: State, to: NodeSet) {
     if let Some(record) = node.disk.shard.records.get_mut(&tx)
         && matches!(record.state, State::Begun | State::Prepared)
@@ -45,7 +45,8 @@ fn take_side(context: &mut Ctx<'_>, node: &mut Node, tx: Tx, side: State, to: No
     }
 }
 
-/// No news: whatever was under way is brought to its end from here.
+/// Handles the in-doubt timer: no decision has arrived, so this site tries to finish its undecided
+/// transactions.
 pub fn on_in_doubt_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     let mut undecided: Vec<Tx> = node.disk.shard.undecided().map(|(tx, _)| tx).collect();
     undecided.retain(|tx| !node.voting.contains_key(tx));
@@ -56,7 +57,7 @@ pub fn on_in_doubt_timeout(context: &mut Ctx<'_>, node: &mut Node) {
             continue;
         }
         if node.heard.contains_key(&tx) {
-            // A site that has not answered by now is crashed, or so it seems.
+            // A site that has not answered by now is presumed to have crashed.
             conclude(context, node, tx);
         }
         if node.disk.shard.state(tx).is_some_and(|state| !state.is_decided()) {
@@ -71,10 +72,10 @@ pub fn on_in_doubt_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     }
 }
 
-/// A site says how far it is.
+/// Handles an `Acknowledge`, in which another site reports its state.
 pub fn on_acknowledge(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, tx: Tx, state: State) {
     let Some(heard) = node.heard.get_mut(&tx) else { return };
-    // Messages overtake each other; a site only goes forward.
+    // Messages can be reordered, but a site's state only advances, so keep the later state.
     let before = heard.insert(from, state);
     heard.insert(from, before.map_or(state, |before| before.max(state)));
     let is_complete = heard.len() + 1 >= sites_of(node, tx).len() as usize;
@@ -84,7 +85,7 @@ pub fn on_acknowledge(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, tx: 
     }
 }
 
-/// The sites in a state, this one among them where it is.
+/// The sites that are known to be in one of `states`, including this site if it is.
 fn sites_in(context: &Ctx<'_>, node: &Node, tx: Tx, states: &[State]) -> NodeSet {
     let heard = node.heard.get(&tx).into_iter().flatten();
     let others = heard.filter(|(_, state)| states.contains(state)).map(|(id, _)| *id);
@@ -95,7 +96,7 @@ fn sites_in(context: &Ctx<'_>, node: &Node, tx: Tx, states: &[State]) -> NodeSet
     found
 }
 
-/// Decides where a quorum has taken one side.
+/// Decides the transaction if a quorum has pre-committed or pre-aborted.
 fn count(context: &mut Ctx<'_>, node: &mut Node, tx: Tx) {
     let quorums = Quorums::of(sites_of(node, tx).len());
     if sites_in(context, node, tx, &[State::PreCommitted]).len() >= quorums.commit {
@@ -105,14 +106,14 @@ fn count(context: &mut Ctx<'_>, node: &mut Node, tx: Tx) {
     }
 }
 
-/// All that can be heard has been heard: choose the side that can still win.
+/// Once no more replies are expected, moves towards commit or abort, whichever can still reach its quorum.
 fn conclude(context: &mut Ctx<'_>, node: &mut Node, tx: Tx) {
     let uncertain = sites_in(context, node, tx, &[State::Begun, State::Prepared]);
     let pre_committed = sites_in(context, node, tx, &[State::PreCommitted]).len();
     let pre_aborted = sites_in(context, node, tx, &[State::PreAborted]).len();
     if !context.enforces(rules::QUORUM_TERMINATION) {
-        // Skeen 1981: whoever is silent is crashed, and those that are heard decide. A site that
-        // has pre-committed knows of every yes; where all are uncertain nobody has committed.
+        // Skeen 1981: silent sites are presumed crashed, and those that replied decide. A pre-committed site
+        // proves that all voted yes; if all are uncertain, nobody has committed.
         let commit = is_proven(context, pre_committed);
         return decide_for_all(context, node, tx, commit);
     }
@@ -141,7 +142,7 @@ pub fn decide_for_all(context: &mut Ctx<'_>, node: &mut Node, tx: Tx, commit: bo
     }
 }
 
-/// Carries out a decision; whether it was news.
+/// Applies a decision. Returns false if the site had already decided.
 pub fn decide(context: &mut Ctx<'_>, node: &mut Node, tx: Tx, commit: bool) -> bool {
     if !node.disk.shard.decide(tx, commit) {
         return false;

@@ -1,11 +1,11 @@
-//! The view of a node of three-phase commit for a person.
+//! What the page displays for a node of three-phase commit.
 
 use super::state::{Disk, Node, Quorums, sites};
 use crate::model::view::{Field, NodeView, Shape};
 use crate::protocols::bank::{self, State};
 use stdx::{Phrase, phrase};
 
-/// A running node.
+/// What the page shows of a running node.
 pub fn node_view(node: &Node) -> NodeView {
     let mut view = disk_view(&node.disk);
     let shard = &node.disk.shard;
@@ -40,7 +40,7 @@ pub fn node_view(node: &Node) -> NodeView {
     if !node.reads.waiting.is_empty() {
         view.volatile.push(Field::new("reads waiting", node.reads.waiting.len()));
     }
-    // The role may say it already, and so may the count of votes.
+    // Show the state as a badge only if neither the role nor the vote count already shows it.
     let first = shard.undecided().next().filter(|(_, record)| record.state.word() != view.role);
     if let Some((tx, record)) = first.filter(|_| node.voting.is_empty()) {
         view.badges.insert(0, Phrase::field(&tx, &record.state.word()));
@@ -49,7 +49,7 @@ pub fn node_view(node: &Node) -> NodeView {
     view
 }
 
-/// The view of a crashed node, of which the disk is left.
+/// What the page shows of a crashed node: only the contents of its disk.
 pub fn disk_view(disk: &Disk) -> NodeView {
     bank::disk_view(&disk.shard, &disk.register)
 }

@@ -1,4 +1,4 @@
-//! Three-phase commit's words for a step.
+//! The sentences that describe a step of a three-phase commit node.
 
 use super::state::sites;
 use super::{Message, Node, Quorums, ThreePhaseCommit, VOTES, rules};
@@ -66,7 +66,7 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
     }
 }
 
-/// The side that a site chooses from the states that it has collected, with the reason.
+/// Describes whether a site moves towards commit or abort, given the states that it has collected, and why.
 fn termination(step: &NodeStep<'_>, old: &Node) -> Option<Wording> {
     let (node, first) = (step.node, step.sent::<ThreePhaseCommit>().next()?);
     let (tx, (_, new)) = (first.tx(), step.states::<ThreePhaseCommit>()?);
@@ -93,13 +93,13 @@ fn termination(step: &NodeStep<'_>, old: &Node) -> Option<Wording> {
     Some(Wording::new(Form::Says(body)).citing(rules::PRE_COMMIT_PROVES_THE_VOTES))
 }
 
-/// `None` unless the node waits for votes.
+/// The participants whose votes are still missing; `None` unless the node is waiting for votes.
 fn missing_votes(node: &Node, tx: Tx) -> Option<NodeSet> {
     let participants = node.disk.shard.records.get(&tx)?.participants;
     Some(participants.without(node.voting.get(&tx)?.yes)).filter(|it| !it.is_empty())
 }
 
-/// A message that has changed no record.
+/// Describes the receipt of a message that changed no transaction record.
 fn on_message(
     step: &NodeStep<'_>,
     node: &Node,

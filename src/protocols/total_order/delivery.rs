@@ -1,5 +1,5 @@
-//! Serving clients: broadcast what they ask, deliver what is stable in order, execute it, answer
-//! (Schneider: agreement and order make replicas of a deterministic state machine agree).
+//! Serving clients: a replica broadcasts their requests, delivers stable messages in order, executes them and
+//! replies (Schneider: agreement and order make replicas of a deterministic state machine agree).
 
 use std::sync::Arc;
 
@@ -11,10 +11,10 @@ use crate::model::cutoff::Cutoff;
 use crate::model::operation::{Operation, Outcome, Text};
 use crate::protocol::{Answer, Request};
 
-/// The most messages that a replica broadcasts at a time.
+/// The maximum number of messages that a replica may have broadcast but not yet delivered.
 const PENDING_MAX: usize = 256;
 
-/// A client asks this replica; it may ask any.
+/// Handles a client's request, which any replica accepts.
 pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
     if matches!(node.role, Role::Recovering(_)) {
         return context.reply(request, Answer::Redirect(None));
@@ -40,13 +40,13 @@ pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
     broadcast(context, node, request);
 }
 
-/// TO-broadcast: names the message and has it numbered.
+/// TO-broadcast: gives the message an identifier and submits it to the sequencer for numbering.
 fn broadcast(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
     node.casts += 1;
     let id = CastId { origin: context.me, start: node.disk.starts, count: node.casts };
     let cast = Cast { id, request: request.clone() };
     node.pending.push(cast.clone());
-    // A sequencer too: it may be deposed before it has delivered the message.
+    // Even the sequencer needs the timer, since it may be deposed before it has delivered the message.
     arm_retransmit(context);
     if node.is_sequencer() {
         ordering::order(context, node, &cast);
@@ -67,7 +67,7 @@ fn arm_retransmit(context: &mut Ctx<'_>) {
     context.arm(RETRANSMIT, retransmit_ms, retransmit_ms);
 }
 
-/// Sends the sequencer all that is not delivered yet.
+/// Sends the sequencer all messages that this replica has broadcast but not yet delivered.
 pub fn forward_pending(context: &mut Ctx<'_>, node: &Node) {
     for cast in &node.pending {
         forward(context, node, cast);
@@ -82,11 +82,11 @@ pub fn on_retransmit_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     }
 }
 
-/// Delivers what may be delivered.
+/// Delivers the stable messages that have not been delivered yet, in order.
 pub fn deliver(context: &mut Ctx<'_>, node: &mut Node) {
     let received = node.disk.log.len();
     let stable = node.stable.min(received);
-    // A message that only a few have may be lost with them; nobody may have acted upon it.
+    // A message that only a few nodes have may be lost with them, so no replica may act on it yet.
     let has_more = received > stable.max(node.delivered_up_to);
     let limit =
         if has_more && !context.enforces(rules::DELIVER_ONLY_STABLE) { received } else { stable };
@@ -106,7 +106,7 @@ pub fn deliver(context: &mut Ctx<'_>, node: &mut Node) {
         .filter(|(number, _)| may_be(number))
         .map(|(_, entry)| Arc::clone(entry))
         .collect();
-    // Others have received what belongs before these, and deliver that first.
+    // Messages after a gap must wait: other replicas have the missing ones, and deliver those first.
     if !beyond.is_empty() && !context.enforces(rules::DELIVER_IN_ORDER) {
         for entry in beyond {
             node.delivered_early.insert(entry.number);
@@ -120,7 +120,7 @@ fn deliver_one(context: &mut Ctx<'_>, node: &mut Node, entry: &Arc<Entry>) {
     node.delivered.push(Arc::clone(entry));
     let request = &entry.cast.request;
     let outcome = match node.sessions.earlier(request).cloned() {
-        // The client has asked two replicas: this is the second message with its request.
+        // The client sent its request to two replicas, and this is the second copy: do not execute it again.
         Some(outcome) if context.enforces(rules::SESSION_DEDUP) => outcome,
         _ => {
             let outcome = execute(context, node, entry);
@@ -138,7 +138,7 @@ fn deliver_one(context: &mut Ctx<'_>, node: &mut Node, entry: &Arc<Entry>) {
     }
 }
 
-/// A command whose outcome the sequencer has not fixed is left to this replica's own clock.
+/// Executes a delivered command. If the sequencer has not fixed its outcome, the replica uses its own clock.
 fn execute(context: &Ctx<'_>, node: &mut Node, entry: &Entry) -> Outcome {
     let request = &entry.cast.request;
     match &request.operation {

@@ -9,21 +9,22 @@ use super::state::{Collector, Node, Role, next_epoch_of};
 use super::{Ctx, HEARTBEAT, SUSPECT, delivery, ordering, recovery, rules};
 use crate::model::ids::{NodeId, NodeSet};
 
-/// Restarts the wait for a sign of life.
+/// Resets the timer after which a replica suspects that the sequencer has failed.
 pub fn arm_suspect(context: &mut Ctx<'_>) {
     let min_ms = context.setting(rules::SUSPECT_MIN_MS);
     let max_ms = context.setting(rules::SUSPECT_MAX_MS);
     context.arm(SUSPECT, min_ms, max_ms);
 }
 
-/// The suspect timer fired: take over. A suspicion may be wrong; that costs an epoch and no more.
+/// Handles the suspicion timer: the replica tries to take over as sequencer. A wrong suspicion only costs an
+/// epoch change.
 pub fn on_suspect_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     match node.role {
         Role::Sequencer { .. } => return,
         Role::Recovering(_) => return recovery::ask(context, node),
         Role::Replica | Role::Collector(_) => arm_suspect(context),
     }
-    // A collector that is not answered asks again in the same epoch: nobody else can have it.
+    // A collector without enough replies asks again in the same epoch, which no other node can claim.
     if !matches!(node.role, Role::Collector(_)) {
         node.disk.epoch = next_epoch_of(context.me, node.disk.epoch, node.count);
         node.role = Role::Collector(Collector {
@@ -36,7 +37,7 @@ pub fn on_suspect_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     try_to_begin(context, node);
 }
 
-/// Joins a later epoch: from now on nothing of an older one counts here.
+/// Joins a later epoch, after which the node rejects messages of older epochs.
 pub fn join(context: &mut Ctx<'_>, node: &mut Node, epoch: u64) {
     node.disk.epoch = epoch;
     node.role = Role::Replica;
@@ -45,15 +46,15 @@ pub fn join(context: &mut Ctx<'_>, node: &mut Node, epoch: u64) {
     arm_suspect(context);
 }
 
-/// True if a message of that epoch may be heeded. One of a later epoch is joined; one of an older
-/// epoch is refused, which tells its sender so.
+/// True if a message of `epoch` may be processed. If the epoch is later, the node joins it. If it is older,
+/// the node replies with `Refused` and returns false.
 pub fn heeds(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, epoch: u64) -> bool {
     if epoch > node.disk.epoch {
         join(context, node, epoch);
         return true;
     }
-    // A majority may have joined this epoch, and been collected from: what an older one orders
-    // after that is nothing that the collector can have heard of.
+    // A collector may already have the logs of a majority in this epoch. It would never learn of anything
+    // that an older sequencer orders after that.
     if epoch < node.disk.epoch && context.enforces(rules::REFUSE_OLD_EPOCH) {
         context.send(from, Message::Refused { epoch: node.disk.epoch });
         return false;
@@ -61,19 +62,19 @@ pub fn heeds(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, epoch: u64) -
     true
 }
 
-/// Somebody collects for a new epoch.
+/// Handles a `Collect`: sends this replica's log to the node that is starting a new epoch.
 pub fn on_collect(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, epoch: u64) {
     if !heeds(context, node, from, epoch) {
         return;
     }
-    // It may collect again because the answer was lost; unless its epoch has begun.
+    // Answer a repeated `Collect` too, since the first reply may be lost, unless its epoch has already begun.
     if node.disk.installed < epoch || epoch < node.disk.epoch {
         let log = Arc::new(node.disk.log.clone());
         context.send(from, Message::Received { epoch, installed: node.disk.installed, log });
     }
 }
 
-/// A replica tells the collector what it has received.
+/// Handles a `Received`, in which a replica sends its log to the collector.
 pub fn on_received(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -86,8 +87,8 @@ pub fn on_received(
     }
     let Role::Collector(collector) = &mut node.role else { return };
     collector.heard.insert(from);
-    // Within an epoch all histories are prefixes of its sequencer's, so the longest has them all;
-    // and a later epoch began with all that was delivered before it.
+    // Within an epoch all logs are prefixes of the sequencer's, so the longest contains the others. A later
+    // epoch began with everything that was delivered before it.
     let is_better = (installed, log.len()) > (collector.installed, collector.log.len());
     if is_better && context.enforces(rules::TAKE_THE_LATEST_HISTORY) {
         collector.installed = installed;
@@ -96,11 +97,11 @@ pub fn on_received(
     try_to_begin(context, node);
 }
 
-/// Begins the epoch where enough have been heard.
+/// Begins the new epoch if the collector has the logs of a quorum.
 fn try_to_begin(context: &mut Ctx<'_>, node: &mut Node) {
     let Role::Collector(collector) = &node.role else { return };
     let (_, quorum) = rules::quorums(context.node_count, context.settings);
-    // A stable message is on a majority, and any two majorities share a node: it tells of it.
+    // A stable message is on a majority, and any two majorities overlap, so some collected log contains it.
     if collector.heard.len() < quorum && context.enforces(rules::COLLECT_BEFORE_ORDERING) {
         return;
     }
@@ -126,13 +127,13 @@ pub fn begin(context: &mut Ctx<'_>, node: &mut Node) {
     context.arm(HEARTBEAT, heartbeat_ms, heartbeat_ms);
 }
 
-/// A new sequencer gives out its history.
+/// Handles a `Begin`: adopts the log with which the new sequencer begins its epoch.
 pub fn on_begin(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, epoch: u64, log: &Arc<Log>) {
     if !heeds(context, node, from, epoch) || !matches!(node.role, Role::Replica) {
         return;
     }
     arm_suspect(context);
-    // A second copy would take away what was ordered since.
+    // Ignore a duplicate `Begin`, which would erase the messages ordered since.
     if node.disk.installed < epoch {
         node.disk.log = Log::clone(log);
         node.disk.installed = epoch;
@@ -143,7 +144,7 @@ pub fn on_begin(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, epoch: u64
     context.send(from, Message::Ack { epoch, received: node.disk.log.len() });
 }
 
-/// Somebody has joined a later epoch.
+/// Handles a `Refused`, which reports that its sender has joined a later epoch.
 pub fn on_refused(context: &mut Ctx<'_>, node: &mut Node, epoch: u64) {
     if epoch > node.disk.epoch {
         join(context, node, epoch);

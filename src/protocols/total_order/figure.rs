@@ -1,6 +1,6 @@
-//! The figure of total order broadcast: the sequence at every replica, delivered or held back.
-//! A manual run is drawn in lanes, which show the order of arrival. Where time passes, heartbeats would
-//! fill them.
+//! The figure of total order broadcast: the sequence at every replica, delivered or held back. A manual run
+//! is drawn as a space-time diagram, which shows the order of arrival. In a timed run, heartbeats would
+//! clutter that diagram.
 
 use super::state::Disk;
 use super::{Node, Role, TotalOrder, rules};
@@ -14,7 +14,7 @@ use stdx::{Phrase, phrase};
 
 type Seen<'a> = Observation<'a, TotalOrder>;
 
-/// The most numbers that fit below a node's name.
+/// The maximum number of sequence numbers that fit in the arrival order shown below a node's name.
 const ARRIVALS_MAX: u64 = 3;
 
 pub fn node_picture(local: &LocalState<'_, TotalOrder>) -> NodePicture {
@@ -41,7 +41,7 @@ pub fn node_picture(local: &LocalState<'_, TotalOrder>) -> NodePicture {
     role.with_log(disk.log.len(), entries)
 }
 
-/// The message with a number, in the log or among those that came early.
+/// The message with a given sequence number, from the log or from those that arrived out of order.
 fn received<'a>(
     disk: &'a Disk,
     node: Option<&'a Node>,
@@ -50,7 +50,8 @@ fn received<'a>(
     disk.log.get(number).or_else(|| node?.early.get(&number)).map(|entry| &**entry)
 }
 
-/// An entry is settled once its node knows that the message is stable.
+/// The drawn entry for a sequence number. It is shown as settled once the node knows that the message is
+/// stable.
 fn known_entry(disk: &Disk, node: Option<&Node>, number: u64) -> Entry {
     let Some(entry) = received(disk, node, number) else {
         return Entry::new(number, "gap".into(), 0, CellState::Missing);
@@ -120,7 +121,8 @@ fn once_stable(seen: &Seen<'_>, quorum: u32) -> Option<u64> {
     (holders.count() >= quorum as usize).then_some(last.number)
 }
 
-/// The order in which the numbers of a short sequence have reached a replica, if each came in its own step.
+/// A label with the order in which the messages of a short log reached a replica; `None` unless each arrived
+/// in a separate step.
 fn arrivals(seen: &Seen<'_>, id: NodeId) -> Option<Phrase> {
     let log = &seen.disk(id).log;
     let node = seen.node(id).filter(|node| matches!(node.role, Role::Replica))?;
@@ -140,7 +142,8 @@ fn arrivals(seen: &Seen<'_>, id: NodeId) -> Option<Phrase> {
     (!order.iter().any(String::is_empty)).then(|| phrase!("received {0}", order.join(", ")))
 }
 
-/// Extends a node's entries by those that came early, and shows each as delivered or held back.
+/// Adds the messages that arrived out of order to a node's entries, and shows each entry as delivered or held
+/// back.
 fn sequence(
     seen: &Seen<'_>,
     id: NodeId,
@@ -156,7 +159,8 @@ fn sequence(
     for cell in &mut cells {
         let number = cell.first;
         let Some(entry) = received(disk, node, number) else { continue };
-        // The message overtook a lower number: this node received in another order than it delivers.
+        // The message overtook one with a lower number, so this node's order of receipt differs from that of
+        // delivery.
         let came_early = seen
             .since_start(id)
             .filter_map(|past| past.node(id)?.early.get(&number))

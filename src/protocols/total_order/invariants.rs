@@ -1,6 +1,6 @@
-//! Invariants of a whole group: the properties of uniform total-order broadcast, what they are
-//! for, and why they hold. Checked after every action, against history variables that no handler
-//! sees; each violation says in words why it is one.
+//! Invariants of a whole group: the properties of uniform total-order broadcast, the guarantees that follow
+//! from them, and the conditions that make them hold. They are checked after every action, against history
+//! variables that no handler can read. Each violation comes with an explanation.
 
 use std::hash::{Hash, Hasher};
 
@@ -25,7 +25,7 @@ const DURABLE_DELIVERED: u8 = 6;
 const READS_ARE_CURRENT: u8 = 7;
 const EXACTLY_ONCE: u8 = 8;
 
-/// All invariants, in the order of the numbers above.
+/// All invariants; the constants above are indexes into this list.
 pub const INVARIANTS: &[Invariant] = &[
     Invariant {
         id: "integrity",
@@ -76,20 +76,21 @@ pub const INVARIANTS: &[Invariant] = &[
     },
 ];
 
-/// History variables.
+/// History variables: facts about the run so far, recorded for the invariant checks.
 #[derive(Clone, Debug, Default)]
 pub struct Ghost {
     /// The longest sequence that anybody has delivered.
     pub(super) order: Log,
-    /// For each epoch, how many messages were delivered when one was last delivered in it first.
+    /// For each epoch, the highest position in `order` that was first delivered in that epoch.
     delivered_in: SortedMap<u64, u64>,
-    /// The state that each delivered sequence, by its hash, led to, and who was first there.
+    /// For each delivered sequence, by its hash: the state that it led to, and the first node that reached
+    /// it.
     states: SortedMap<u64, (u64, NodeId)>,
-    /// The node that began each epoch, and its life.
+    /// For each epoch, the node that began it, and that node's incarnation at the time.
     begun: SortedMap<u64, (NodeId, u32)>,
-    /// The number of messages each node has broadcast in each of its lives.
+    /// The number of messages that each node has broadcast in each of its incarnations.
     casts: SortedMap<(NodeId, u32), u32>,
-    /// For each node, what it looked like when last seen.
+    /// For each node, a summary of its state at the previous check.
     seen: SortedMap<NodeId, Seen>,
     /// The slot in which each write took effect.
     executed: Executed,
@@ -99,14 +100,14 @@ pub struct Ghost {
 struct Seen {
     boots: u32,
     epoch: u64,
-    /// The number of messages it has delivered in this life, and their hash.
+    /// The number of messages that the node has delivered since its last start, and their hash.
     delivered: u64,
     names: SortedSet<CastId>,
 }
 
 impl Hash for Ghost {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        // The order stands for the states it led to.
+        // `states` need not be hashed, because `order` determines it.
         (&self.order, &self.delivered_in, &self.begun, &self.casts, &self.executed).hash(state);
         for (id, seen) in &self.seen {
             (id, seen.boots, seen.epoch, seen.delivered).hash(state);
@@ -116,7 +117,7 @@ impl Hash for Ghost {
 
 type Report<'a> = &'a mut dyn FnMut(u8, Phrase);
 
-/// Looks at the cluster after `touched` changed.
+/// Updates the history variables and checks the invariants after an event at node `touched`.
 pub fn observe(
     ghost: &mut Ghost,
     cluster: &Cluster<'_, TotalOrder>,
@@ -152,7 +153,7 @@ fn check_epoch(
     id: NodeId,
     report: Report<'_>,
 ) {
-    // The epoch on the disk: one that never got there was told to nobody, and may be forgotten.
+    // Use the epoch on disk: an epoch that was never written was never sent, so a crash may lose it.
     let epoch = cluster.disk(id).epoch;
     if is_recovering(cluster, id) {
         return;
@@ -241,8 +242,8 @@ fn check_replicas_agree(ghost: &mut Ghost, id: NodeId, node: &Node, report: Repo
     }
 }
 
-/// Compares what a node has delivered with what was delivered first; returns whether anything was
-/// delivered that nobody had before.
+/// Compares a node's deliveries with the first deliveries at the same positions. Returns true if it has
+/// delivered a message that no node had before.
 fn check_total_order(ghost: &mut Ghost, id: NodeId, node: &Node, report: Report<'_>) -> bool {
     let (mine, order) = (&node.delivered, &mut ghost.order);
     let known = mine.len().min(order.len());
@@ -265,7 +266,8 @@ fn check_total_order(ghost: &mut Ghost, id: NodeId, node: &Node, report: Report<
     let before = order.len();
     for place in before + 1..=mine.len() {
         let Some(entry) = mine.get(place) else { break };
-        // Passed over, or without a rule numbered twice: what belongs here is still to come.
+        // The node skipped a message or, with a rule off, delivered one under a repeated number. The message
+        // that belongs at this position is still to come.
         if entry.number != place {
             report(
                 TOTAL_ORDER,
@@ -313,7 +315,7 @@ fn check_durable(ghost: &Ghost, cluster: &Cluster<'_, TotalOrder>, report: Repor
     let (Some(entry), Some(chain)) = (ghost.order.last(), ghost.order.chain_at(last)) else {
         return;
     };
-    // Nobody counts on a lost disk until it holds the history again.
+    // A recovering node counts as a holder, because it joins no quorum until it has the log again.
     let holds = |id: &NodeId| {
         cluster.disk(*id).log.chain_at(last) == Some(chain) || is_recovering(cluster, *id)
     };

@@ -8,7 +8,7 @@ use crate::model::picture::{Cell, CellState};
 use crate::protocol::observation::Observation;
 use stdx::{Phrase, Say, phrase};
 
-/// Of the messages that a node delivers in one step, the last so many get a box.
+/// The maximum number of messages delivered in one step that are drawn as boxes. The last ones are chosen.
 const DELIVERIES_MAX: u64 = 3;
 
 pub fn additions(

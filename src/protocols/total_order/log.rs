@@ -1,4 +1,4 @@
-//! Messages that are broadcast, and histories of them: what the sequencer has numbered, in order.
+//! Broadcast messages, and the log (history) of those that the sequencer has numbered, in order.
 
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -9,24 +9,24 @@ use crate::model::operation::Text;
 use crate::protocol::Request;
 use stdx::stable_hash::hash_of;
 
-/// The most messages that are ever numbered; a full history takes no more.
+/// The maximum length of the log. The sequencer numbers no more messages once it is full.
 pub const NUMBERS_MAX: u64 = 10_000;
 
-/// A message by name: who broadcast it, in which of its lives, and the how-manieth there.
+/// The unique identifier of a broadcast message: its origin, the origin's start count, and a counter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct CastId {
     /// The replica that broadcast it.
     pub origin: NodeId,
-    /// That replica's start; zero for what was there before the run.
+    /// The origin's start count when it broadcast the message; 0 for messages in a scenario's initial log.
     pub start: u32,
-    /// Counts the messages of that start from one.
+    /// The number of the message among those that the origin broadcast since that start, counted from 1.
     pub count: u32,
 }
 
 /// A message to be delivered by all replicas in one order: a client's request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Cast {
-    /// Its name.
+    /// The message's unique identifier.
     pub id: CastId,
     /// Its request.
     pub request: Request,
@@ -35,7 +35,7 @@ pub struct Cast {
 /// A message with its number.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
-    /// Its place in the order, from one.
+    /// The sequence number: the message's position in the total order, counted from 1.
     pub number: u64,
     /// The epoch whose sequencer numbered it.
     pub epoch: u64,
@@ -61,14 +61,14 @@ stdx::said_as_printed!(Entry);
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Log {
     entries: Vec<Arc<Entry>>,
-    /// For each place, one hash over all up to it: where two sequences agree in it they agree in
-    /// everything before.
+    /// For each position, a hash over all entries up to it. Two logs with the same hash at a position are
+    /// identical up to that position.
     chain: Vec<u64>,
 }
 
 impl Hash for Log {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        // The last hash of the chain stands for every entry.
+        // The last hash of the chain covers every entry, so the entries need no hashing.
         (self.entries.len() as u64, self.chain.last()).hash(state);
     }
 }
@@ -109,7 +109,7 @@ impl Log {
         self.entries.push(entry);
     }
 
-    /// True if a message has a number in it.
+    /// True if the log already contains this message.
     pub fn has(&self, cast: &Cast) -> bool {
         self.entries.iter().rev().any(|entry| entry.cast == *cast)
     }

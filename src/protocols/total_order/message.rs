@@ -12,7 +12,7 @@ use stdx::{Phrase, Say, phrase};
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// A replica broadcasts: the sequencer shall number this and send it to all.
+    /// A replica submits a message to the sequencer, which is to number it and send it to all.
     Forward {
         /// The message.
         cast: Cast,
@@ -23,33 +23,33 @@ pub enum Message {
         epoch: u64,
         /// The message and its number.
         entry: Arc<Entry>,
-        /// The place up to which all is stable.
+        /// The sequence number up to which all messages are stable.
         stable: u64,
     },
     /// A replica has received everything up to a number.
     Ack {
-        /// The epoch of the sequencer told.
+        /// The epoch of the sequencer to which the acknowledgement is sent.
         epoch: u64,
-        /// The number.
+        /// The sequence number up to which the replica has received every message.
         received: u64,
     },
     /// The sequencer's heartbeat, with the highest stable sequence number.
     Stable {
         /// The sequencer's epoch.
         epoch: u64,
-        /// The last number given.
+        /// The last sequence number that the sequencer has assigned.
         last: u64,
         /// The last number that is stable.
         stable: u64,
     },
-    /// A replica asks for what it lacks.
+    /// A replica asks the sequencer to resend the messages that it lacks.
     Resend {
         /// The epoch of the sequencer asked.
         epoch: u64,
-        /// The first number missing; zero where the whole history of the epoch is.
+        /// The first missing sequence number; 0 if the replica lacks the log with which the epoch began.
         first: u64,
     },
-    /// Somebody suspects the sequencer and begins an epoch: "what have you received?"
+    /// A replica that suspects the sequencer starts a new epoch, and asks the others for their logs.
     Collect {
         /// The new epoch.
         epoch: u64,
@@ -58,7 +58,7 @@ pub enum Message {
     Received {
         /// The new epoch.
         epoch: u64,
-        /// The epoch whose history it is.
+        /// The epoch from which the sender's log comes.
         installed: u64,
         /// The messages received.
         log: Arc<Log>,
@@ -75,14 +75,14 @@ pub enum Message {
         /// The epoch that the sender has joined.
         epoch: u64,
     },
-    /// A replica has lost its disk: "in which epoch are you?"
+    /// A replica that has lost its disk asks the others for their epoch and log.
     Recover {
-        /// When it began to ask, on its own clock.
+        /// When the recovery began, on the sender's clock. It identifies the request.
         began_ms: u64,
     },
     /// The answer to `Recover`.
     Recovered {
-        /// The question's.
+        /// The `began_ms` of the `Recover` that this message answers.
         began_ms: u64,
         /// The sender's state.
         told: Told,
@@ -105,7 +105,7 @@ pub const KINDS: &[MessageKind] = &[
 ];
 
 impl Message {
-    /// The epoch that the message is of.
+    /// The epoch to which the message belongs.
     pub(super) fn period(&self) -> u64 {
         match self {
             Message::Order { epoch, .. }
@@ -138,7 +138,7 @@ impl Message {
         }
     }
 
-    /// The message in words.
+    /// The text on the message's arrow, and its details.
     pub fn label(&self) -> MessageLabel {
         let epoch_field = |epoch: &u64| Field::new("epoch", epoch);
         let (short, fields) = match self {
@@ -207,7 +207,7 @@ impl Message {
     }
 }
 
-/// A message's name: who broadcast it, and the how-manieth since which start.
+/// A message's identifier for display: its origin, the origin's start count, and its counter.
 fn name(cast: &Cast) -> Phrase {
     let id = cast.id;
     phrase!("{0} of {1}, start {2}", id.count, id.origin, id.start)

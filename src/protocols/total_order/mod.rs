@@ -1,45 +1,43 @@
-//! Active replication: every replica executes every command, in the order of a total-order
-//! broadcast.
+//! Active replication: every replica executes every command, in the order of a total-order broadcast.
 //!
-//! **Problem.** Clients ask any replica, and all replicas must go through the same states, although
-//! messages are lost, copied, delayed and overtaken, and nodes crash and come back with nothing but
-//! their disks. A deterministic state machine makes that a question of order alone: replicas that
-//! *deliver* the same messages in the same order agree.
+//! **Problem.** Clients ask any replica, and all replicas must go through the same states, although messages
+//! are lost, duplicated, delayed and reordered, and nodes crash and come back with nothing but their disks. A
+//! deterministic state machine makes that a question of order alone: replicas that *deliver* the same
+//! messages in the same order agree.
 //!
-//! **Roles.** Every node is a *replica*: it broadcasts what its clients ask, delivers, executes, and
-//! answers them. One is the *sequencer* besides, which gives each message its number. Time is cut
-//! into *epochs* with one sequencer each, which go round the nodes: epoch 1 is n1's from the outset,
-//! epoch 2 is n2's. A *collector* is about to begin an epoch.
+//! **Roles.** Every node is a *replica*: it broadcasts its clients' requests, delivers and executes them, and
+//! replies. One is also the *sequencer*, which gives each message its number. Time is divided into *epochs*
+//! with one sequencer each, assigned round robin: epoch 1 is n1's from the outset, epoch 2 is n2's. A
+//! *collector* is a node that is about to begin an epoch.
 //!
-//! **Phases.** [`delivery`]: a replica sends what it is asked to the sequencer, again and again until
-//! it is delivered. [`ordering`]: the sequencer numbers it and sends it to all; they acknowledge what
-//! they have without a gap, and ask for what is missing; what a majority has is *stable* and is
-//! delivered in the order of the numbers. [`epoch`]: who hears nothing for a while suspects the
-//! sequencer, collects the histories of a majority, takes the latest, and begins an epoch with it.
+//! **Phases.** [`delivery`]: a replica sends each request to the sequencer, repeatedly until it is delivered.
+//! [`ordering`]: the sequencer numbers it and sends it to all; they acknowledge what they have without a gap,
+//! and ask for what is missing; what a majority has is *stable* and is delivered in the order of the numbers.
+//! [`epoch`]: a replica that hears nothing for a while suspects the sequencer, collects the logs
+//! (*histories*) of a majority, takes the latest, and begins an epoch with it.
 //!
-//! **Why it is safe**, in one breath: what anyone delivers is on a majority, a new sequencer collects
-//! from a majority that refuses its predecessor from then on, and two majorities share a node; so the
-//! new history has all that was or can still be delivered, at the same numbers, and equal sequences
-//! of commands, whose outcomes depend on nothing else, give equal states. Each sentence that this
-//! needs is one of [`rules::RULES`], is named on the line that enforces it, and can be switched off.
+//! **Why it is safe.** Every delivered message is on a majority. A new sequencer collects from a majority
+//! that refuses its predecessor from then on, and two majorities overlap. So the new history has every
+//! message that was or can still be delivered, at the same numbers, and equal sequences of deterministic
+//! commands give equal states. Each condition that this argument needs is one of [`rules::RULES`], is named
+//! on the line that enforces it, and can be switched off.
 //!
-//! **What determinism asks.** `stamp` sets a key to the time, and no two clocks agree. The sequencer
-//! reads its own clock once and orders the result.
+//! **Determinism.** `stamp` sets a key to the time, and no two clocks agree. So the sequencer reads its own
+//! clock once and orders the result.
 //!
 //! **Reads** are broadcast and ordered like all commands, and so are never stale.
 //!
-//! **Disk.** The epoch and the received messages survive a crash; what was delivered is delivered
-//! again to a state machine that starts empty. A replica whose disk was lost takes no part until it holds
-//! the history again ([`recovery`]). Left out are snapshots, changes of membership,
-//! batching, and asking others before one suspects: a node that was cut off and comes back costs the
-//! group an epoch.
+//! **Disk.** The epoch and the received messages survive a crash; what was delivered is delivered again to a
+//! state machine that starts empty. A replica whose disk was lost takes no part until it holds the history
+//! again ([`recovery`]). Left out are snapshots, changes of membership, batching, and consulting others
+//! before suspecting the sequencer, so a node that was cut off and comes back forces a new epoch.
 //!
-//! **Source.** Schneider, *Implementing Fault-Tolerant Services Using the State Machine Approach*,
-//! ACM Computing Surveys 22(4), 1990; Chandra and Toueg, *Unreliable Failure Detectors for Reliable
-//! Distributed Systems*, JACM 43(2), 1996, where total-order broadcast is shown to be consensus;
-//! Défago, Schiper and Urbán, *Total Order Broadcast and Multicast Algorithms*, ACM Computing
-//! Surveys 36(4), 2004 (fixed sequencer, unicast then broadcast); the epochs are the views of Oki and
-//! Liskov, *Viewstamped Replication*, PODC 1988, and Liskov and Cowling, *Revisited*, 2012.
+//! **Source.** Schneider, *Implementing Fault-Tolerant Services Using the State Machine Approach*, ACM
+//! Computing Surveys 22(4), 1990; Chandra and Toueg, *Unreliable Failure Detectors for Reliable Distributed
+//! Systems*, JACM 43(2), 1996, where total-order broadcast is shown to be consensus; Défago, Schiper and
+//! Urbán, *Total Order Broadcast and Multicast Algorithms*, ACM Computing Surveys 36(4), 2004 (fixed
+//! sequencer, unicast then broadcast); the epochs are the views of Oki and Liskov, *Viewstamped Replication*,
+//! PODC 1988, and Liskov and Cowling, *Revisited*, 2012.
 
 mod delivery;
 mod epoch;
@@ -80,16 +78,16 @@ use crate::protocol::{
 use stdx::Phrase;
 use stdx::added::Added;
 
-/// A replica waits for a sign of life of the sequencer, a collector for answers.
+/// The timer on which a replica suspects a silent sequencer, or a collector asks again for missing replies.
 pub const SUSPECT: TimerId = TimerId(0);
-/// A sequencer's next sign of life.
+/// The timer for the sequencer's next heartbeat.
 pub const HEARTBEAT: TimerId = TimerId(1);
-/// A replica sends its undelivered messages again.
+/// The timer on which a replica resends its undelivered messages.
 pub const RETRANSMIT: TimerId = TimerId(2);
 
 type Ctx<'a> = Context<'a, TotalOrder>;
 
-/// The protocol; all that varies is in the scenario's rules and settings.
+/// The total-order broadcast protocol. It has no fields: the scenario's rules and settings configure it.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct TotalOrder;
 
@@ -230,19 +228,19 @@ impl Protocol for TotalOrder {
 
     fn waits_for_disk(&self, message: &Message, rules: RuleSet) -> bool {
         match message {
-            // Each tells of an epoch joined, which must not be forgotten once it is told.
+            // These reveal that the sender has joined an epoch, which a crash must not undo afterwards.
             Message::Collect { .. }
             | Message::Received { .. }
             | Message::Begin { .. }
             | Message::Recovered { .. } => {
                 rules.contains(rules::DURABLE_EPOCH) || rules.contains(rules::DURABLE_RECEIVED)
             }
-            // A sequencer counts itself among those who have a message; one whose disk stands still
-            // falls silent, so that another takes over.
+            // The sequencer counts itself among the nodes that store a message. If its disk stalls, it falls
+            // silent, so that another node takes over.
             Message::Order { .. } | Message::Ack { .. } | Message::Stable { .. } => {
                 rules.contains(rules::DURABLE_RECEIVED)
             }
-            // They promise nothing.
+            // These make no claim that has to survive a crash.
             Message::Forward { .. }
             | Message::Resend { .. }
             | Message::Refused { .. }
@@ -255,13 +253,14 @@ impl Protocol for TotalOrder {
     }
 
     fn is_dead(&self, node: &Node, message: &Message, rules: RuleSet) -> bool {
-        // No epoch is ever over where old ones are heeded, or a node can forget its epoch.
+        // No message becomes obsolete if old epochs are accepted or a crash can lower a node's epoch.
         if !rules.contains(rules::REFUSE_OLD_EPOCH) || !rules.contains(rules::DURABLE_EPOCH) {
             return false;
         }
         let now = node.disk.epoch;
         match message {
-            // Only the sequencer of that epoch heeds these; who is none now never will be.
+            // Only that epoch's sequencer acts on these, and a node that is not its sequencer now never will
+            // be.
             Message::Ack { epoch, .. } => *epoch < now || (*epoch == now && !node.is_sequencer()),
             Message::Resend { epoch, .. } => {
                 *epoch < now || (*epoch == now && !node.is_sequencer())
@@ -271,7 +270,7 @@ impl Protocol for TotalOrder {
             }
             Message::Refused { epoch } => *epoch <= now,
             Message::Recovered { .. } => !matches!(node.role, Role::Recovering(_)),
-            // These are answered, or start a timer again.
+            // These cause a reply or reset a timer, so they are never obsolete.
             Message::Forward { .. }
             | Message::Order { .. }
             | Message::Stable { .. }
@@ -339,7 +338,7 @@ impl Protocol for TotalOrder {
         if fault != FaultKind::DiskLoss {
             return Tolerance::asynchronous(fault);
         }
-        // Recovery cannot learn of an epoch that only the lost disk knew.
+        // Recovery cannot learn of an epoch that was recorded only on the lost disk.
         let knows = |other| other != node && cluster.disk(other).epoch >= cluster.disk(node).epoch;
         Tolerance::UpTo(cluster.ids().any(knows).into())
     }
@@ -361,8 +360,8 @@ impl Protocol for TotalOrder {
         numbers::meters(cluster)
     }
 
-    /// `epoch 4 history 1 log 1:x=5 4:y=6`: the epoch joined, the epoch of the history (as the epoch
-    /// where it is not said), and messages as EPOCH:KEY=VALUE.
+    /// Parses an initial disk such as `epoch 4 history 1 log 1:x=5 4:y=6`: the epoch joined, the epoch of the
+    /// history (by default the same), and messages as EPOCH:KEY=VALUE.
     fn parse_disk(&self, words: &[&str], _: u16) -> Result<Disk, Phrase> {
         const FORM: &str = "epoch NUMBER, history EPOCH, and log EPOCH:KEY=VALUE …";
         let mut disk = Disk::default();
@@ -403,7 +402,7 @@ impl Protocol for TotalOrder {
 }
 
 fn epoch_from(word: Option<&str>) -> Result<u64, Phrase> {
-    // A bound far from the type's end: epochs are counted up from here.
+    // Parsed as `u32`, so that incrementing an epoch cannot overflow the `u64`.
     word.and_then(|word| word.parse::<u32>().ok())
         .filter(|epoch| *epoch > 0)
         .map(u64::from)
@@ -414,7 +413,7 @@ fn entry_from(word: &str, number: u64) -> Result<Entry, Phrase> {
     const EXPECTED: &str = "a message as EPOCH:KEY=VALUE";
     let (epoch, write) = word.split_once(':').ok_or(EXPECTED)?;
     let (key, value) = write.split_once('=').ok_or(EXPECTED)?;
-    // Numbered by place, so that none is taken for a repetition of another.
+    // The position serves as the message's counter, so that none is mistaken for a duplicate of another.
     let count = number as u32;
     let request = Request {
         client: ClientId(0),

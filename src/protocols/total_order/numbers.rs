@@ -1,4 +1,4 @@
-//! The arithmetic of the quorums, which settings cannot be, and what is measured.
+//! The quorum formulas, the check for impossible settings, and the meters of total-order broadcast.
 
 use super::{TotalOrder, rules};
 use crate::model::view::{Formula, Meter, Quorum};

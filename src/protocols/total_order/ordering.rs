@@ -11,7 +11,7 @@ use super::{Ctx, HEARTBEAT, delivery, epoch, rules};
 use crate::model::ids::NodeId;
 use crate::model::operation::{Operation, Text};
 
-/// The most messages that are sent again at once.
+/// The maximum number of messages that are resent in reply to one `Resend`.
 const RESEND_MAX: u64 = 32;
 
 /// Gives a message its number and sends it to all. Nothing happens on a node that is no sequencer:
@@ -21,12 +21,12 @@ pub fn order(context: &mut Ctx<'_>, node: &mut Node, cast: &Cast) {
     if !node.is_sequencer() || number > NUMBERS_MAX {
         return;
     }
-    // It was sent again because its delivery took long.
+    // The message already has a number. Its origin resent it because delivery was slow.
     if node.disk.log.has(cast) && context.enforces(rules::ONE_NUMBER_PER_MESSAGE) {
         return;
     }
     let reads_the_clock = matches!(cast.request.operation, Operation::Stamp { .. });
-    // A function of the state alone may be left to the replicas; the time is none.
+    // Replicas can compute whatever depends only on the state, but the time must be fixed by the sequencer.
     let fixed = (reads_the_clock && context.enforces(rules::FIX_OUTCOME_BEFORE_ORDERING))
         .then(|| Text::from(context.now_ms.to_string()));
     let epoch = node.disk.epoch;
@@ -61,7 +61,8 @@ fn tell_stable(context: &mut Ctx<'_>, node: &Node) {
     });
 }
 
-/// The heartbeat timer fired: nobody shall suspect the sequencer, and who lacks something asks.
+/// Handles the heartbeat timer. Heartbeats keep replicas from suspecting the sequencer, and let them notice
+/// missing messages.
 pub fn on_heartbeat_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     if node.is_sequencer() {
         let heartbeat_ms = context.setting(rules::HEARTBEAT_MS);
@@ -70,8 +71,8 @@ pub fn on_heartbeat_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     }
 }
 
-/// True if a message of a sequencer is for this replica, and its epoch's history is here; where the
-/// history is not, it is asked for.
+/// True if this replica accepts a sequencer's message and has the log of that epoch. If it lacks the log, it
+/// asks for it.
 fn follows(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, epoch: u64) -> bool {
     if !epoch::heeds(context, node, from, epoch) || !matches!(node.role, Role::Replica) {
         return false;
@@ -84,7 +85,7 @@ fn follows(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, epoch: u64) -> 
     has_history
 }
 
-/// A numbered message arrives.
+/// Handles an `Order`, in which the sequencer sends a numbered message.
 pub fn on_order(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -106,7 +107,7 @@ pub fn on_order(
     context.send(from, Message::Ack { epoch, received: node.disk.log.len() });
 }
 
-/// The sequencer is alive.
+/// Handles a `Stable`, the sequencer's heartbeat.
 pub fn on_stable(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -129,14 +130,14 @@ pub fn on_stable(
     }
 }
 
-/// A replica has received everything up to a number.
+/// Handles an `Ack`, in which a replica reports that it has received every message up to a number.
 pub fn on_ack(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, epoch: u64, received: u64) {
     if epoch > node.disk.epoch {
         return epoch::join(context, node, epoch);
     }
     let last = node.disk.log.len();
     let Role::Sequencer { acked } = &mut node.role else { return };
-    // An answer to an earlier sequencer may be about another history.
+    // An acknowledgement from an earlier epoch may refer to a different log.
     if epoch < node.disk.epoch && context.enforces(rules::REFUSE_OLD_EPOCH) {
         return;
     }
@@ -145,7 +146,7 @@ pub fn on_ack(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, epoch: u64, 
     advance_stable(context, node);
 }
 
-/// A replica lacks something.
+/// Handles a `Resend`: sends a replica the messages from number `first` on, or the whole log if `first` is 0.
 pub fn on_resend(context: &mut Ctx<'_>, node: &Node, from: NodeId, epoch: u64, first: u64) {
     if epoch != node.disk.epoch || !node.is_sequencer() {
         return;

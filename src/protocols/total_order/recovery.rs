@@ -1,10 +1,11 @@
-//! A replica whose disk was lost: it does not know which epochs it had joined, nor what it had said that it
-//! has. It takes no part until it holds the history of an epoch no earlier than any that it can have joined.
+//! Recovery of a replica whose disk was lost. It does not know which epochs it had joined, nor which messages
+//! it had acknowledged. It takes no part until it holds the history of an epoch no earlier than any that it
+//! can have joined.
 //!
-//! It asks all others and waits for every answer: whoever had its word for an epoch is among them. What was
-//! on the lost disk is then in the history of the latest epoch, since nobody could begin one without a quorum
-//! of those that remember. Where the others are too few to collect from, nobody can tell more than they do,
-//! and the group goes on with what is left.
+//! It asks all others and waits for every answer, so that it hears from any node that it had told of joining
+//! an epoch. What was on the lost disk is then in the history of the latest epoch, since nobody could begin
+//! one without a quorum of nodes that kept their disks. If too few of those are left for a quorum, no more
+//! information exists than they have, and the group continues with that.
 //!
 //! One case is not covered: an epoch that the replica had joined, and of which no other has heard yet. It is
 //! forgotten, although messages about it may still arrive. The protocol has no crash vectors to reject them.
@@ -18,16 +19,16 @@ use super::{Ctx, epoch, rules};
 use crate::model::ids::NodeId;
 use stdx::sorted_map::SortedMap;
 
-/// The answers that a replica without a memory has received.
+/// The answers that a replica has received while recovering from the loss of its disk.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Recovery {
-    /// When it began, on its own clock: answers to an earlier question are not heeded.
+    /// When the recovery began, on the node's own clock. Answers to an earlier recovery are ignored.
     pub began_ms: u64,
-    /// By whom, and what.
+    /// The answer of each replica that has replied.
     pub told: SortedMap<NodeId, Told>,
 }
 
-/// Another replica's answer.
+/// Another replica's answer to `Recover`: its epoch and its log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Told {
     /// The epoch that it has joined; zero where its own disk was lost, too.
@@ -36,7 +37,7 @@ pub struct Told {
     pub installed: u64,
     /// That history.
     pub log: Arc<Log>,
-    /// True if it is the sequencer of the epoch: then the history is all that counts.
+    /// True if the replica is the sequencer of its epoch, in which case its log is authoritative.
     pub is_sequencer: bool,
 }
 
@@ -48,14 +49,14 @@ pub fn begin(context: &mut Ctx<'_>, disk: Disk) -> Node {
     node
 }
 
-/// Asks all others, and again after a while.
+/// Sends `Recover` to all other replicas, and sets a timer to repeat it.
 pub fn ask(context: &mut Ctx<'_>, node: &Node) {
     let Role::Recovering(recovery) = &node.role else { return };
     context.broadcast(&Message::Recover { began_ms: recovery.began_ms });
     epoch::arm_suspect(context);
 }
 
-/// Somebody has lost its disk.
+/// Handles a `Recover` from a replica that has lost its disk.
 pub fn on_recover(context: &mut Ctx<'_>, node: &Node, from: NodeId, began_ms: u64) {
     let Disk { epoch, installed, .. } = node.disk;
     let log = Arc::new(node.disk.log.clone());
@@ -63,7 +64,7 @@ pub fn on_recover(context: &mut Ctx<'_>, node: &Node, from: NodeId, began_ms: u6
     context.send(from, Message::Recovered { began_ms, told });
 }
 
-/// Another replica answers.
+/// Handles a `Recovered`, another replica's answer to this one's `Recover`.
 pub fn on_recovered(
     context: &mut Ctx<'_>,
     node: &mut Node,
@@ -84,7 +85,7 @@ pub fn on_recovered(
     let latest = all().map(|told| told.epoch).max().unwrap_or(0);
     let begun = all().find(|told| told.epoch == latest && told.is_sequencer);
     let (_, quorum) = rules::quorums(context.node_count, context.settings);
-    // The latest epoch may have no sequencer yet: it will soon, where enough are left to collect from.
+    // If the latest epoch has no sequencer yet, wait for one, unless too few nodes are left for a quorum.
     let most = || all().max_by_key(|told| (told.installed, told.log.len()));
     let Some(best) = begun.or_else(|| most().filter(|_| remember < quorum)) else { return };
     node.disk.log = Log::clone(&best.log);

@@ -1,5 +1,5 @@
-//! The rules that total-order broadcast and active replication over it need, each with its source
-//! and what goes wrong without it, and the quantities that may be adjusted.
+//! The rules of total-order broadcast and of active replication on top of it, each with its source and what
+//! goes wrong without it, and the settings.
 
 use crate::protocol::SettingRange;
 use crate::protocol::descriptor_macros::{rules, settings};
@@ -86,7 +86,8 @@ settings! {
         "C, how many histories a new sequencer collects, its own included; 0 is a majority.";
 }
 
-/// The sizes of the quorums of stability and of collection: S and C.
+/// The two quorum sizes: S, the copies that make a message stable, and C, the logs that a new sequencer
+/// collects.
 pub fn quorums(nodes: u16, settings: &[u32]) -> (u32, u32) {
     let majority = u32::from(nodes) / 2 + 1;
     let sized = |place: u8| match settings[usize::from(place)] {

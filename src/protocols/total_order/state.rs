@@ -15,13 +15,13 @@ use stdx::sorted_map::{SortedMap, SortedSet};
 pub struct Disk {
     /// The latest epoch the node has joined; zero on a disk never written.
     pub epoch: u64,
-    /// The epoch whose history it holds: that of the sequencer it last took one from.
+    /// The epoch from which its log comes: that of the sequencer whose log it last adopted.
     pub installed: u64,
     /// The messages it has received, without a gap.
     pub log: Log,
-    /// The number of times it has started, so that no two of its messages have one name.
+    /// The number of times the node has started, which keeps its message identifiers unique across restarts.
     pub starts: u32,
-    /// True if it took the place of a lost one, and has no history yet.
+    /// True if this disk replaces a lost one, and has not recovered the log yet.
     pub is_new: Added<bool, 0>,
 }
 
@@ -30,9 +30,9 @@ pub struct Disk {
 pub struct Node {
     /// The state that survives a crash.
     pub disk: Disk,
-    /// Its present activity.
+    /// The current role, with the state that belongs to it.
     pub role: Role,
-    /// The number of nodes; epochs go round them.
+    /// The number of nodes, among which epochs are assigned round robin.
     pub count: u16,
     /// Messages received before one of a lower number.
     pub early: SortedMap<u64, Arc<Entry>>,
@@ -40,13 +40,14 @@ pub struct Node {
     pub stable: u64,
     /// All numbers up to this one are delivered.
     pub delivered_up_to: u64,
-    /// Numbers delivered beyond: only where a rule is off.
+    /// The numbers above `delivered_up_to` that were delivered out of order, which happens only with a rule
+    /// off.
     pub delivered_early: SortedSet<u64>,
     /// The messages it has delivered since its start, in the order in which it did.
     pub delivered: Log,
     /// The number of messages it has broadcast since its start.
     pub casts: u32,
-    /// Those that it has not delivered yet.
+    /// The messages that the node has broadcast but not yet delivered.
     pub pending: Vec<Cast>,
     /// The state machine.
     pub store: Store,
@@ -73,11 +74,11 @@ pub enum Role {
 /// The answers that a collector has got.
 #[derive(Clone, Debug, Hash)]
 pub struct Collector {
-    /// By whom, itself included.
+    /// The nodes whose logs the collector has, including itself.
     pub heard: NodeSet,
-    /// The epoch of the best history so far.
+    /// The epoch of the most up-to-date log received so far.
     pub installed: u64,
-    /// That history.
+    /// The most up-to-date log received so far.
     pub log: Arc<Log>,
 }
 
@@ -117,7 +118,7 @@ pub fn owner(epoch: u64, count: u16) -> NodeId {
     NodeId((epoch.saturating_sub(1) % u64::from(count.max(1))) as u16)
 }
 
-/// The first epoch after another that is this node's.
+/// The first epoch after `after` in which `node` is the sequencer.
 pub fn next_epoch_of(node: NodeId, after: u64, count: u16) -> u64 {
     (after + 1..).find(|epoch| owner(*epoch, count) == node).unwrap_or(after)
 }

@@ -1,4 +1,4 @@
-//! The view of a node of active replication for a person.
+//! What the page displays for a node of active replication.
 
 use super::log::{Entry, Log};
 use super::state::{Disk, Node, Role};
@@ -6,7 +6,7 @@ use crate::model::ids::{NodeId, NodeSet};
 use crate::model::view::{Field, LOG_CELLS_MAX, LogCell, LogView, NodeView, Shape, WholeLog};
 use stdx::{Say, phrase};
 
-/// A running node.
+/// What the page shows of a running node.
 pub fn node_view(node: &Node) -> NodeView {
     let (role, shape) = match node.role {
         Role::Replica => ("replica", Shape::Plain),
@@ -17,7 +17,7 @@ pub fn node_view(node: &Node) -> NodeView {
     let mut view = disk_fields(&node.disk, node.stable);
     view.role = role;
     view.shape = shape;
-    // Short, because they stand in the node: received up to, delivered up to.
+    // The badges give the last numbers received and delivered. They are short to fit inside the node.
     view.badges =
         vec![phrase!("got {0}", node.disk.log.len()), phrase!("done {0}", node.delivered_up_to)];
     view.volatile = vec![
@@ -57,7 +57,7 @@ pub fn node_view(node: &Node) -> NodeView {
     view
 }
 
-/// The view of a crashed node, of which the disk is left.
+/// What the page shows of a crashed node: only the contents of its disk.
 pub fn disk_view(disk: &Disk) -> NodeView {
     let mut view = disk_fields(disk, 0);
     view.role = "crashed";
@@ -78,7 +78,7 @@ fn disk_fields(disk: &Disk, stable: u64) -> NodeView {
     }
 }
 
-/// The epochs of all that a node has received; and up to where it knows that enough others have, too.
+/// The log in outline, for display: the epoch of each entry, and how far the node knows the log to be stable.
 pub fn whole_log(disk: &Disk, node: Option<&Node>) -> WholeLog {
     let log = &disk.log;
     WholeLog {

@@ -1,4 +1,4 @@
-//! Total order broadcast's words for a step.
+//! The sentences that describe a step of a total-order broadcast node.
 
 use super::state::Role;
 use super::{HEARTBEAT, Message, Node, TotalOrder, rules};
@@ -65,7 +65,7 @@ fn on_event(step: &NodeStep<'_>, old: &Node, new: &Node) -> Option<Wording> {
         }
         _ => retransmission(step),
     };
-    // This rule is consulted at every step for as long as any message is held back.
+    // Do not cite this rule: it is consulted at every step for as long as any message is held back.
     Some(wording.citing_rules_if(!step.applied(rules::DELIVER_ONLY_STABLE)))
 }
 
@@ -116,7 +116,7 @@ fn messages(first: u64, last: u64) -> Phrase {
     }
 }
 
-/// A message that has changed neither the node's epoch nor its history.
+/// Describes the receipt of a message that changed neither the node's epoch nor its log.
 fn on_message(step: &NodeStep<'_>, node: &Node, from: NodeId, message: &Message) -> Wording {
     let next = node.disk.log.len() + 1;
     let in_epoch = || phrase!("it is already in epoch {0}", node.disk.epoch);

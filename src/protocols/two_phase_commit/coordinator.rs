@@ -9,7 +9,7 @@ use crate::model::operation::Outcome;
 use crate::protocol::{Answer, Request};
 use crate::protocols::bank::{self, Tx, Vote};
 
-/// A client asks for a transaction.
+/// Handles a client's request for a transaction.
 pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
     let earlier = node.disk.register.answered.earlier(request).cloned();
     if let Some(outcome) = earlier
@@ -47,14 +47,14 @@ fn arm(context: &mut Ctx<'_>) {
     context.arm(VOTES, wait_ms, wait_ms);
 }
 
-/// A participant votes. Votes on what is decided already come to nobody.
+/// Handles a participant's `Vote`. Votes on a transaction that is already decided are ignored.
 pub fn on_vote(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, tx: Tx, vote: Vote) {
     let Some(voting) = node.voting.get_mut(&tx) else { return };
     match vote {
         Ok(()) => {
             voting.yes.insert(from);
             let all = voting.participants.without(voting.yes).is_empty();
-            // Unanimity: one that has not voted may be unable to commit.
+            // Committing needs every vote, because a participant that has not voted may be unable to commit.
             if !context.enforces(rules::COMMIT_NEEDS_EVERY_YES) || all {
                 decide(context, node, tx, Ok(()));
             }
@@ -63,7 +63,7 @@ pub fn on_vote(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, tx: Tx, vot
     }
 }
 
-/// A vote is missing too long: whoever is silent may be crashed.
+/// Aborts the transactions whose votes are overdue, since a silent participant may have crashed.
 pub fn on_votes_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     let silent: Vec<Tx> =
         node.voting.iter().filter(|(_, voting)| !voting.is_fresh).map(|(tx, _)| *tx).collect();
@@ -92,7 +92,7 @@ fn decide(context: &mut Ctx<'_>, node: &mut Node, tx: Tx, decision: Result<(), O
         context.send(to, Message::Decision { tx, commit });
     }
     if commit {
-        // Nobody asks about a commit that all have carried out; until then one may.
+        // Keep the commit record until all have acknowledged it, because a participant may ask until then.
         if context.enforces(rules::REPEAT_UNTIL_ACKNOWLEDGED) {
             arm_repeat(context);
         } else {
@@ -114,7 +114,7 @@ fn arm_repeat(context: &mut Ctx<'_>) {
     context.arm(REPEAT, wait_ms, wait_ms);
 }
 
-/// Tells those that have not acknowledged a commit once more.
+/// Resends each commit decision to the participants that have not acknowledged it.
 pub fn repeat(context: &mut Ctx<'_>, node: &Node) {
     for (tx, participants) in &node.disk.commits {
         let acknowledged = node.acknowledged.get(tx).copied().unwrap_or_default();
@@ -127,7 +127,8 @@ pub fn repeat(context: &mut Ctx<'_>, node: &Node) {
     }
 }
 
-/// A participant has committed. When all have, nobody will ask again, and the record may go.
+/// Handles an `Acknowledge`. Once all participants have committed, none will ask again, so the commit record
+/// is deleted.
 pub fn on_acknowledge(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, tx: Tx) {
     let Some(participants) = node.disk.commits.get(&tx) else { return };
     let acknowledged = node.acknowledged.entry(tx).or_default();
@@ -141,7 +142,8 @@ pub fn on_acknowledge(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, tx: 
     }
 }
 
-/// A participant in doubt asks. Of what the coordinator has no record it never decided commit.
+/// Handles an `Inquiry` from a participant in doubt. A transaction of which the coordinator has no record is
+/// presumed aborted.
 pub fn on_inquiry(context: &mut Ctx<'_>, node: &Node, from: NodeId, tx: Tx) {
     if node.voting.contains_key(&tx) {
         return; // It will hear when the votes are in.

@@ -49,13 +49,13 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     figure
 }
 
-/// The transaction on the tiles, if all show the same one.
+/// The transaction that all nodes' cards show, if they show the same one.
 pub fn common_transaction(seen: &Seen<'_>) -> Option<Tx> {
     let shown = |id| Some(bank::shown(&seen.disk(id).shard)?.0);
     coordinated(seen).filter(|tx| seen.ids().skip(1).all(|id| shown(id) == Some(*tx)))
 }
 
-/// The transaction on the coordinator's tile.
+/// The transaction that the coordinator's card shows.
 fn coordinated(seen: &Seen<'_>) -> Option<Tx> {
     let first_voting = |step: &Seen<'_>| step.node(COORDINATOR)?.voting.keys().next().copied();
     let logged = seen.disk(COORDINATOR).commits.keys().next_back().copied();
@@ -91,7 +91,7 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
     }
     let otherwise = if tx.is_some() { "waits for acks" } else { "idle" };
     let mut status = purpose.clone().unwrap_or_else(|| otherwise.into());
-    // Without their rules, a crash or the decision itself takes the record away.
+    // Find out why the commit record is gone: with rules off, a crash or the decision itself can erase it.
     let logged = seen.latest(|past| past.disk(COORDINATOR).commits.get(&tx?));
     let erasure =
         logged.and_then(|(_, after)| after).filter(|it| !seen.has_crashed_since(COORDINATOR, it));
@@ -102,7 +102,7 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
             if seen.node(COORDINATOR).is_some() { (Done, Current) } else { (Current, Pending) };
         steps = [("prepare", Done), ("commit logged", logged), ("acks", acks)];
     } else {
-        // Only a commit record outlives a crash, and vouches for the votes.
+        // Only a commit record survives a crash, so without one the votes are no longer known.
         if has_crashed {
             votes = parts::no_tally();
         }
@@ -117,7 +117,7 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
     }
     let parts = vec![votes, parts::track(&steps)];
     let mut tile = bank::tile(COORDINATOR, tx, &status, parts);
-    // A crash takes the place of the status.
+    // A crashed node's status is not displayed, so show this text in the card's chip instead.
     if let (Some(tx), Some(purpose), None) = (tx, purpose, seen.node(COORDINATOR)) {
         let text = if commits.contains_key(&tx) {
             phrase!("{0}: {1}", tx, purpose)
@@ -143,14 +143,14 @@ fn participant(seen: &Seen<'_>, id: NodeId, focus: Option<Tx>, shards: &[&Shard]
     let track = track(record, id, seen.node_count(), is_overdue, tx.filter(|_| other.is_some()));
     let mut tile =
         bank::tile(id, tx, status, vec![track, bank::accounts(&disk.shard, seen.keys())]);
-    // A crash takes the place of the status.
+    // A crashed node's status is not displayed, so show this text in the card's chip instead.
     if let (Some(tx), Some(other), None) = (tx, other, node) {
         tile.chip = Chip::Text { texts: vec![other, tx.said()], colour: tile.colour };
     }
     tile
 }
 
-/// True if an undecided participant has asked for the decision, or has been asked in vain.
+/// True if an undecided participant has asked for the decision, or was asked for it and did not know it.
 fn has_shown_doubt(seen: &Seen<'_>, id: NodeId, tx: Tx) -> bool {
     let is_prepared = |past: &Seen<'_>| past.disk(id).shard.state(tx) == Some(State::Prepared);
     seen.backwards().take_while(is_prepared).any(|past| {
@@ -159,10 +159,11 @@ fn has_shown_doubt(seen: &Seen<'_>, id: NodeId, tx: Tx) -> bool {
     })
 }
 
-/// A step of a track.
+/// The label and state of one step of a progress track.
 type NamedState = (&'static str, StepState);
 
-/// A participant's vote. A shard without an account in the transaction has no reason to say no.
+/// The progress step for a participant's vote. A shard without an account in the transaction has no reason to
+/// vote no.
 fn vote(record: Option<&Record>, id: NodeId, nodes: u16) -> NamedState {
     let Some(record) = record else { return ("vote", Pending) };
     let Some(request) = &record.request else { return ("no vote", Pending) };
@@ -170,7 +171,7 @@ fn vote(record: Option<&Record>, id: NodeId, nodes: u16) -> NamedState {
     if record.writes.is_empty() && is_involved { ("voted no", Failed) } else { ("voted yes", Done) }
 }
 
-/// The last step of a track.
+/// The last step of a participant's progress track, which shows the outcome.
 fn outcome(record: Option<&Record>) -> NamedState {
     match record.map(|record| record.state).filter(|state| state.is_decided()) {
         Some(state) => (state.word(), if state == State::Aborted { Failed } else { Done }),

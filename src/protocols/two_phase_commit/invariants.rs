@@ -1,4 +1,4 @@
-//! Invariants of two-phase commit: those of the bank, fed from the disks.
+//! Invariants of two-phase commit. They are those of the `bank` module, checked on the nodes' disks.
 
 use super::TwoPhaseCommit;
 use crate::model::ids::NodeId;
@@ -9,7 +9,7 @@ use stdx::Phrase;
 /// All invariants.
 pub const INVARIANTS: &[Invariant] = bank::INVARIANTS;
 
-/// History variables.
+/// History variables: facts about the run so far, recorded for the invariant checks.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Ghost {
     bank: bank::Ghost,
@@ -17,7 +17,7 @@ pub struct Ghost {
     commits: Vec<Tx>,
 }
 
-/// Looks at the cluster after `touched` changed.
+/// Updates the history variables and checks the invariants after an event at node `touched`.
 pub fn observe(
     ghost: &mut Ghost,
     cluster: &Cluster<'_, TwoPhaseCommit>,
@@ -27,7 +27,7 @@ pub fn observe(
     let disks: Vec<&Shard> = cluster.ids().map(|id| &cluster.disk(id).shard).collect();
     if touched == COORDINATOR {
         for (tx, voting) in cluster.node(touched).iter().flat_map(|node| &node.voting) {
-            // A number that never got to the disk was told to nobody, and may be given again.
+            // A transaction number that never reached the disk was never sent, so it may be issued again.
             if tx.0 <= cluster.disk(touched).register.last {
                 ghost.bank.begun(touched, *tx, &voting.request, report);
             }
@@ -37,7 +37,8 @@ pub fn observe(
             ghost.bank.decided(touched, *tx, true, report);
         }
         for tx in ghost.commits.iter().filter(|tx| !commits.contains(tx)) {
-            // Whoever ended it by hand and otherwise has heard, and asks no more.
+            // A shard that an operator aborted, and that has since learned of the commit, will not ask again
+            // either.
             let has_heard = |node: NodeId| {
                 disks[node.index()].state(*tx) == Some(State::Committed)
                     || cluster.disk(node).by_hand.0.get(tx) == Some(&true)

@@ -19,7 +19,7 @@ pub enum Message {
         /// The participants.
         participants: NodeSet,
     },
-    /// Yes, which binds the participant, or no.
+    /// A participant's answer to `Prepare`: yes, which binds it, or no.
     Vote {
         /// The transaction.
         tx: Tx,
@@ -30,7 +30,7 @@ pub enum Message {
     Decision {
         /// The transaction.
         tx: Tx,
-        /// Commit or abort.
+        /// True for commit, false for abort.
         commit: bool,
     },
     /// The participant has committed.
@@ -43,7 +43,7 @@ pub enum Message {
         /// The transaction.
         tx: Tx,
     },
-    /// "I am in doubt as well."
+    /// A participant's answer to an `Inquiry` if it does not know the decision either.
     Uncertain {
         /// The transaction.
         tx: Tx,
@@ -85,7 +85,7 @@ impl Message {
         }
     }
 
-    /// The message in words.
+    /// The text on the message's arrow, and its details.
     pub fn label(&self) -> MessageLabel {
         let mut fields = vec![Field::new("transaction", self.tx())];
         match self {

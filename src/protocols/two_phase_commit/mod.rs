@@ -1,40 +1,38 @@
 //! Two-phase commit: a transaction takes effect on all its shards or on none.
 //!
-//! **Problem.** A transfer changes accounts on two shards, either of which may be unable to carry
-//! it out, or crash. All must decide alike, although messages are lost, copied, delayed and
-//! overtaken, and nodes crash and come back with nothing but their disks.
+//! **Problem.** A transfer changes accounts on two shards, either of which may be unable to carry it out, or
+//! crash. All must reach the same decision, although messages are lost, duplicated, delayed and reordered,
+//! and nodes crash and come back with nothing but their disks.
 //!
-//! **Roles.** n1 is the *coordinator*; all other nodes are shards of the [`super::bank`] and take
-//! part as *participants*.
+//! **Roles.** n1 is the *coordinator*; all other nodes are shards of the [`super::bank`] and take part as
+//! *participants*.
 //!
-//! **Phases.** [`coordinator`]: in phase 1 it asks the participants to prepare, and they vote; in
-//! phase 2 it decides, commit if all voted yes and abort if one voted no or stayed silent, and
-//! tells them. [`participant`]: before a yes it writes down all that it needs to commit, and locks
-//! the accounts; from then on it is *uncertain* until it hears the decision. Where that does not
-//! come it asks the coordinator, and the other participants (*cooperative termination*): one that
-//! knows the decision tells it, one that has not voted aborts, one that is uncertain cannot help.
+//! **Phases.** [`coordinator`]: in phase 1 it asks the participants to prepare, and they vote; in phase 2 it
+//! decides, commit if all voted yes and abort if one voted no or stayed silent, and tells them.
+//! [`participant`]: before voting yes it logs all that it needs to commit, and locks the accounts; from then
+//! on it is *uncertain* until it hears the decision. If that does not arrive, it asks the coordinator and the
+//! other participants (*cooperative termination*): one that knows the decision sends it, one that has not
+//! voted aborts, and one that is uncertain cannot help.
 //!
-//! **Why it is safe**, in one breath: only the coordinator decides to commit, only when all have
-//! voted yes, and it has written that down before anyone hears of it; a participant that voted yes
-//! decides nothing alone; and of what the coordinator has no record it presumes abort, which is
-//! right, as it keeps a commit until all have acknowledged it. Every sentence that this needs is one
-//! of [`rules::RULES`].
+//! **Why it is safe.** Only the coordinator decides to commit, only when all have voted yes, and it logs that
+//! before anyone hears of it. A participant that voted yes decides nothing alone. The coordinator presumes
+//! that a transaction without a record was aborted, which is correct because it keeps a commit record until
+//! all have acknowledged it. Each condition that this argument needs is one of [`rules::RULES`].
 //!
-//! **What it cannot do.** It *blocks*: while the coordinator is crashed, participants that are all
-//! uncertain must wait for it with their accounts locked. Three-phase commit and Paxos Commit are
-//! two ways out. A third is an operator who ends a transaction at one shard by hand, as databases let him:
-//! the locks go at once, but whoever guesses wrong has broken the transaction in two (a *heuristic*
-//! decision).
+//! **What it cannot do.** It *blocks*: while the coordinator is down, participants that are all uncertain
+//! must wait for it with their accounts locked. Three-phase commit and Paxos Commit are two ways out. A
+//! third, which databases allow, is for an operator to end a transaction manually at one shard. The locks are
+//! released at once, but a wrong guess breaks atomicity (a *heuristic* decision).
 //!
 //! **Lost disks** break all of it: a coordinator without its log presumes that what it committed was aborted,
 //! and a shard without its disk has neither votes nor money.
 //!
-//! **Left out.** A participant keeps its records for ever, the coordinator what it told clients.
-//! There is one coordinator for all transactions, and none takes its place.
+//! **Left out.** Nothing is garbage-collected of a participant's records or of the coordinator's answers to
+//! clients. There is one coordinator for all transactions, and none takes its place.
 //!
-//! **Source.** Gray, *Notes on Data Base Operating Systems*, 1978; Bernstein, Hadzilacos and
-//! Goodman, *Concurrency Control and Recovery in Database Systems*, 1987, chapter 7 ("BHG");
-//! presumed abort: Mohan and Lindsay, PODC 1983.
+//! **Source.** Gray, *Notes on Data Base Operating Systems*, 1978; Bernstein, Hadzilacos and Goodman,
+//! *Concurrency Control and Recovery in Database Systems*, 1987, chapter 7 ("BHG"); presumed abort: Mohan and
+//! Lindsay, PODC 1983.
 
 mod coordinator;
 mod figure;
@@ -64,19 +62,19 @@ use crate::protocol::{
 use consistency::Model;
 use stdx::Phrase;
 
-/// The coordinator no longer waits for votes.
+/// The timer on which the coordinator stops waiting for votes.
 pub const VOTES: TimerId = TimerId(0);
-/// The coordinator repeats commits.
+/// The timer on which the coordinator resends unacknowledged commit decisions.
 pub const REPEAT: TimerId = TimerId(1);
-/// A participant asks for decisions.
+/// The timer on which a participant in doubt asks for the decision.
 pub const IN_DOUBT: TimerId = TimerId(2);
 
-/// The command to commit by hand; the other one aborts.
+/// The index of the operator's command to commit manually. The only other command aborts.
 const COMMIT: u8 = 0;
 
 type Ctx<'a> = Context<'a, TwoPhaseCommit>;
 
-/// The protocol; all that varies is in the scenario's rules and settings.
+/// The two-phase commit protocol. It has no fields: the scenario's rules and settings configure it.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct TwoPhaseCommit;
 
@@ -197,7 +195,8 @@ impl Protocol for TwoPhaseCommit {
         participant::end_by_hand(context, node, argument, command == COMMIT);
     }
 
-    /// An operator decides where the protocol would wait, and may decide otherwise than others.
+    /// An operator's command decides where the protocol would wait, and may contradict the other nodes'
+    /// decision.
     fn overrules(&self, _: u8) -> bool {
         true
     }
@@ -230,27 +229,27 @@ impl Protocol for TwoPhaseCommit {
             Message::Vote { .. } => rules.contains(rules::DURABLE_VOTE),
             Message::Decision { .. } => rules.contains(rules::DURABLE_DECISION),
             Message::Acknowledge { .. } => true,
-            // They promise nothing.
+            // These make no claim that has to survive a crash.
             Message::Inquiry { .. } | Message::Uncertain { .. } => false,
         }
     }
 
     fn is_dead(&self, node: &Node, message: &Message, rules: RuleSet) -> bool {
-        // No message is ever over where numbers are given twice, or votes forgotten.
+        // No message becomes obsolete if transaction numbers can be reused or a crash can erase a vote.
         if !rules.contains(rules::IDS_NOT_REUSED) || !rules.contains(rules::DURABLE_VOTE) {
             return false;
         }
         let state = node.disk.shard.state(message.tx());
         let is_by_hand = node.disk.by_hand.0.contains_key(&message.tx());
         match message {
-            // It shows whether the operator was right.
+            // The decision still has an effect: it shows whether the operator guessed right.
             Message::Decision { .. } if is_by_hand => false,
             Message::Vote { tx, .. } => !node.voting.contains_key(tx),
             Message::Acknowledge { tx } => !node.disk.commits.contains_key(tx),
             Message::Decision { commit: false, .. } => state.is_some_and(State::is_decided),
             Message::Decision { commit: true, .. } => state == Some(State::Aborted),
             Message::Uncertain { .. } => state.is_some_and(State::is_decided),
-            // These are always answered.
+            // These always cause a reply, so they are never obsolete.
             Message::Prepare { .. } | Message::Inquiry { .. } => false,
         }
     }
@@ -294,7 +293,7 @@ impl Protocol for TwoPhaseCommit {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
-        // Of two participants that have asked each other, one's question and the other's answer say all.
+        // If two participants have asked each other, drawing one of the two `Uncertain` replies is enough.
         let mut answers = Vec::new();
         let common = figure::common_transaction(seen);
         super::arrows::with_labelled(
@@ -359,7 +358,7 @@ impl Protocol for TwoPhaseCommit {
         vec![Meter { name: "shards in doubt", value: blocked, of: shards }]
     }
 
-    /// `a=100 b=50`: the accounts of a shard.
+    /// Parses an initial disk such as `a=100 b=50`, which lists the accounts of a shard.
     fn parse_disk(&self, words: &[&str], _: u16) -> Result<Disk, Phrase> {
         Ok(Disk { shard: bank::parse_accounts(words)?, ..Disk::default() })
     }

@@ -28,7 +28,7 @@ pub fn on_prepare(
             }
             vote
         }
-        // A copy of an old message.
+        // This `Prepare` is a late duplicate: the transaction has already committed.
         Some(State::Committed) if !node.disk.by_hand.0.contains_key(&tx) => {
             return context.send(from, Message::Acknowledge { tx });
         }
@@ -38,17 +38,17 @@ pub fn on_prepare(
     context.send(from, Message::Vote { tx, vote });
 }
 
-/// Waits for decisions.
+/// Sets the timer after which a participant in doubt asks for the decision.
 pub fn arm(context: &mut Ctx<'_>) {
     let wait_ms = context.setting(rules::IN_DOUBT_MS);
     context.arm(IN_DOUBT, wait_ms, wait_ms + wait_ms / 4);
 }
 
-/// The decision, from the coordinator or from another participant that knows it.
+/// Handles a `Decision`, from the coordinator or from another participant that knows it.
 pub fn on_decision(context: &mut Ctx<'_>, node: &mut Node, tx: Tx, commit: bool) {
     let state = node.disk.shard.state(tx);
     if let Some(is_otherwise) = node.disk.by_hand.0.get_mut(&tx) {
-        // Nothing is done again; the coordinator has told whom it can.
+        // An operator has already ended the transaction here, so only record whether the decision differs.
         *is_otherwise = state != Some(State::of(commit));
         if commit {
             context.send(COORDINATOR, Message::Acknowledge { tx });
@@ -58,7 +58,7 @@ pub fn on_decision(context: &mut Ctx<'_>, node: &mut Node, tx: Tx, commit: bool)
     if commit && state == Some(State::Aborted) {
         return; // Nobody may commit what this shard refused.
     }
-    // A commit that it knows nothing of it has forgotten: there is nothing that it could do.
+    // A shard without a record of a committed transaction has lost that record, and has nothing to apply.
     if !commit || state.is_some() {
         decide(context, node, tx, commit);
     }
@@ -78,12 +78,12 @@ fn decide(context: &mut Ctx<'_>, node: &mut Node, tx: Tx, commit: bool) {
     bank::reply_all(context, node.reads.freed(&node.disk.shard));
 }
 
-/// The decision does not come.
+/// Handles the in-doubt timer: asks for the decisions that have not arrived.
 pub fn on_in_doubt_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     let undecided: Vec<(Tx, NodeSet)> =
         node.disk.shard.undecided().map(|(tx, record)| (tx, record.participants)).collect();
     for (tx, participants) in undecided {
-        // It has promised to commit if all others do, and they may have.
+        // Having voted yes, the participant must not abort on its own: the others may have committed.
         if !context.enforces(rules::YES_GIVES_UP_THE_DECISION) {
             decide(context, node, tx, false);
             continue;
@@ -102,14 +102,14 @@ pub fn on_in_doubt_timeout(context: &mut Ctx<'_>, node: &mut Node) {
     }
 }
 
-/// Another participant is in doubt: it is told what this one knows.
+/// Handles an `Inquiry` from another participant in doubt: replies with what this one knows.
 pub fn on_inquiry(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, tx: Tx) {
     // An operator's decision here does not bind others.
     if node.disk.by_hand.0.contains_key(&tx) {
         return context.send(from, Message::Uncertain { tx });
     }
     match node.disk.shard.state(tx) {
-        // Not having voted, it may still say no, and so settles the matter.
+        // A participant that has not voted may still abort on its own, which decides the transaction.
         None => decide(context, node, tx, false),
         Some(state) if state.is_decided() => {}
         Some(_) => return context.send(from, Message::Uncertain { tx }),
@@ -118,15 +118,16 @@ pub fn on_inquiry(context: &mut Ctx<'_>, node: &mut Node, from: NodeId, tx: Tx) 
     context.send(from, Message::Decision { tx, commit });
 }
 
-/// Another participant cannot help.
+/// Handles an `Uncertain`: records that the sender does not know the decision either.
 pub fn on_uncertain(node: &mut Node, from: NodeId, tx: Tx) {
     if let Some(uncertain) = node.in_doubt.get_mut(&tx) {
         uncertain.insert(from);
     }
 }
 
-/// An operator ends the oldest transaction in doubt that `other` takes part in, too: locks go, and nobody
-/// else hears of it. Whether it was right shows when the decision comes.
+/// Handles an operator's command to end the oldest in-doubt transaction in which `other` also takes part. The
+/// locks are released, and no other node is informed. The real decision later shows whether the guess was
+/// right.
 pub fn end_by_hand(context: &mut Ctx<'_>, node: &mut Node, other: NodeId, commit: bool) {
     let takes_part = |record: &Record| other == COORDINATOR || record.participants.contains(other);
     let is_it = |(tx, record): (Tx, &Record)| takes_part(record).then_some(tx);

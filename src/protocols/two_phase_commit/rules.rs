@@ -1,5 +1,4 @@
-//! The rules that two-phase commit needs, each with its source and what goes wrong without it, and
-//! the quantities that may be adjusted.
+//! The rules of two-phase commit, each with its source and what goes wrong without it, and its settings.
 
 use crate::protocol::SettingRange;
 use crate::protocol::descriptor_macros::{rules, settings};

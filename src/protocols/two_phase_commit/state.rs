@@ -1,5 +1,5 @@
-//! The state of a node: what survives a crash and what does not. n1 coordinates and has the
-//! coordinator's part, all others have the shard's.
+//! The persistent and volatile state of a node. n1 uses the coordinator's fields, all other nodes the
+//! shard's.
 
 use std::hash::{Hash, Hasher};
 
@@ -13,16 +13,17 @@ use stdx::sorted_map::SortedMap;
 pub struct Disk {
     /// As a participant: accounts and records.
     pub shard: Shard,
-    /// At n1: numbers given, and what clients were told.
+    /// At n1: the transaction numbers issued so far, and the answers given to clients.
     pub register: Register,
     /// The commits that not all participants have acknowledged, with the participants.
     pub commits: SortedMap<Tx, NodeSet>,
-    /// As a participant: what an operator ended.
+    /// As a participant: the transactions that an operator ended manually.
     pub by_hand: ByHand,
 }
 
-/// The transactions that an operator ended at this shard, and whether they are known to be decided
-/// otherwise. While there is none, it leaves a disk's hash as it was before operators could.
+/// The transactions that an operator ended at this shard, each with whether the real decision is known to
+/// differ. An empty map adds nothing to the disk's hash, which keeps the hashes of runs without operators
+/// stable.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ByHand(pub SortedMap<Tx, bool>);
 
@@ -60,7 +61,7 @@ pub struct Voting {
     pub participants: NodeSet,
     /// The sites that have voted yes.
     pub yes: NodeSet,
-    /// True if it began after the timer did, and so has time until it fires again.
+    /// True if the transaction began after the vote timer was set, and so is not aborted at the next timeout.
     pub is_fresh: bool,
 }
 

@@ -1,11 +1,11 @@
-//! The view of a node of two-phase commit for a person.
+//! What the page displays for a node of two-phase commit.
 
 use super::state::{Disk, Node};
 use crate::model::view::{Field, NodeView, Shape};
 use crate::protocols::bank;
 use stdx::phrase;
 
-/// A running node.
+/// What the page shows of a running node.
 pub fn node_view(node: &Node) -> NodeView {
     let mut view = disk_view(&node.disk);
     (view.role, view.shape) = if node.coordinates {
@@ -47,7 +47,7 @@ pub fn node_view(node: &Node) -> NodeView {
     view
 }
 
-/// The view of a crashed node, of which the disk is left.
+/// What the page shows of a crashed node: only the contents of its disk.
 pub fn disk_view(disk: &Disk) -> NodeView {
     let mut view = bank::disk_view(&disk.shard, &disk.register);
     if disk.register.last > 0 {

@@ -1,4 +1,4 @@
-//! Two-phase commit's words for a step.
+//! The sentences that describe a step of a two-phase commit node.
 
 use super::{Message, Node, REPEAT, TwoPhaseCommit, VOTES, rules};
 use crate::protocol::wording::{Event, Form, NodeStep, Wording, does, ignores, listed};
@@ -27,7 +27,7 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
                 None => uneventful(),
             })
         }
-        // The argument only selects a transaction; nothing is done for that node.
+        // The command's node argument only selects a transaction; nothing is done to that node.
         Event::Command(..) => Some(
             bank::transitions(was, is)
                 .unwrap_or(Wording::new(Form::Generic))
@@ -64,7 +64,7 @@ fn fault(step: &NodeStep<'_>) -> Option<Wording> {
     }))
 }
 
-/// A message that has changed no record of a participant.
+/// Describes the receipt of a message that changed no transaction record of a participant.
 fn on_message(step: &NodeStep<'_>, old: &Node, new: &Node, message: &Message) -> Option<Wording> {
     let tx = message.tx();
     Some(match message {

@@ -19,10 +19,10 @@ use stdx::{Phrase, phrase};
 pub const BUILT_IN: &str = "raft-rs";
 static BUILT_IN_FILE: &[u8] = include_bytes!(concat!(env!("PKG_FOLDER"), "/modules/raft-rs.wasm"));
 
-/// The starts of the references of the example modules, whose words have translations.
+/// Prefixes of the `NAME@SHA256` references of the example modules, whose texts have translations.
 const EXAMPLES: [&str; 2] = ["election@0f8f4b6f47e36111", "omnipaxos@dff4df76e90a251d"];
 
-/// The latest last.
+/// The modules that have been added, oldest first.
 static ADDED: Mutex<Vec<Definition>> = Mutex::new(Vec::new());
 
 /// A loaded module.
@@ -31,7 +31,8 @@ pub(crate) struct Module {
     pub descriptor: &'static Descriptor,
     /// The state in which each boot begins.
     pub initial: State,
-    /// `None` for the modules that come with the playground, and in native builds, which translate nothing.
+    /// The module's own words, which the page must not translate. `None` for the modules that come with the
+    /// playground, and in native builds, which translate nothing.
     pub vocabulary: Option<Vocabulary>,
 }
 
@@ -63,12 +64,13 @@ impl NodeModule for Module {
     }
 }
 
-/// Lets scenarios and links name the module in this file. The definition's source is that name.
+/// Registers the module in this file, so that scenarios and links can name it. The returned definition's
+/// source is that name.
 ///
 /// # Errors
-/// Why the file is no such module.
+/// The reason why the file is not a usable module.
 pub fn add_module(file: &[u8]) -> Result<Definition, Phrase> {
-    // By way of the registry, so that in the page only this protocol's code contains the interpreter.
+    // Go through the registry, so that in the page only this protocol's code contains the interpreter.
     let (_, entry) = protocols::find(std::hint::black_box(ID)).expect("it is in the registry");
     entry.ready().map_err(|missing| missing.to_string())?;
     let built_in = entry.usual().and_then(|usual| usual.declarations.module.clone());

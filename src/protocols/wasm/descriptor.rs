@@ -14,7 +14,7 @@ use stdx::{Phrase, phrase};
 /// The protocol's name in scenarios.
 pub const ID: &str = "wasm";
 const NODES_MAX: u16 = 9;
-/// Sets of rules, timers and handlers have 64 bits.
+/// The maximum length of a list in a descriptor, since sets of rules, timers and handlers are 64-bit masks.
 const LIST_MAX: usize = 64;
 const NAME_BYTES_MAX: usize = 40;
 const SETTING_MAX: u32 = 1_000_000;
@@ -37,7 +37,8 @@ pub static EMPTY: Descriptor = Descriptor {
     operations: &[],
 };
 
-/// The descriptor and the guaranteed model, or the first mistake.
+/// Converts a module's declaration into its descriptor and guaranteed consistency model, or returns the first
+/// error.
 pub fn of(declaration: &Declaration) -> Result<(&'static Descriptor, Option<Model>), Phrase> {
     let Declaration { name, messages, timers, commands, rules, settings, operations, .. } =
         declaration;
@@ -80,7 +81,7 @@ pub fn of(declaration: &Declaration) -> Result<(&'static Descriptor, Option<Mode
     Ok((interned::descriptor(descriptor, lists), model))
 }
 
-/// True if it can stand in a scenario's text.
+/// True if `name` can be used as a name in a scenario's text.
 pub fn is_name(name: &str) -> bool {
     (1..=NAME_BYTES_MAX).contains(&name.len())
         && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte))

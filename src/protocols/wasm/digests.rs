@@ -13,13 +13,14 @@ use stdx::sorted_map::SortedMap;
 use stdx::stable_hash::hash_of;
 use stdx::{Phrase, compact_sort, phrase};
 
-/// The work of a check: this much, and more for each step that the search has taken.
+/// The base work limit of a digest check. `WORK_PER_STEP` is added for each step that the search has taken.
 const WORK_MIN: u64 = 2_000_000;
 const WORK_PER_STEP: u64 = 1000;
 const COMPARISON_WORK: u64 = 10;
-/// The lengths of the walks in each round. A forgotten counter shows only after several steps.
+/// The lengths of the walks in successive rounds. A counter that the digest omits shows only after several
+/// steps.
 const WALK_LENGTHS: [u64; 3] = [2, 8, 32];
-/// The most inputs that one state is given.
+/// The maximum number of inputs that are tried on one state.
 const INPUTS_MAX: usize = 32;
 const INPUTS_SHOWN: usize = 8;
 
@@ -30,7 +31,7 @@ pub(crate) struct SearchedStep {
     pub after: Node,
 }
 
-/// The steps of a search, by the hash of the state that they leave.
+/// The steps of a search, keyed by the hash of the state from which they start.
 type Graph<'a> = SortedMap<u64, Vec<&'a SearchedStep>>;
 
 pub fn check(descriptor: &Descriptor, steps: &mut dyn Iterator<Item = &Opaque>) -> DigestCheck {
@@ -41,14 +42,15 @@ pub fn check(descriptor: &Descriptor, steps: &mut dyn Iterator<Item = &Opaque>) 
     for step in steps.iter().filter(|step| !step.input.is_boot) {
         graph.entry(hash_of(&step.before)).or_default().push(step);
     }
-    // Each pair is a step, and another state to which the search has applied its result.
+    // Pair each step with another state of the same digest, for which the search has reused the step's
+    // result.
     let mut pairs = Vec::new();
     for state in steps.iter().map(|step| &step.after) {
         let taken = graph.get(&hash_of(state)).into_iter().flatten();
         let assumed = taken.filter(|step| step.before.memory.id() != state.memory.id());
         pairs.extend(assumed.take(INPUTS_MAX).map(|step| (*step, state)));
     }
-    // The order of their hashes makes any prefix a random sample.
+    // Sorting by hash makes any prefix of the pairs a random sample.
     let key = |(step, state): &(&SearchedStep, &Node)| {
         hash_of(&(step.after.memory.id(), state.memory.id()))
     };
@@ -68,7 +70,8 @@ pub fn check(descriptor: &Descriptor, steps: &mut dyn Iterator<Item = &Opaque>) 
     result
 }
 
-/// Follows steps of the search from another state. Returns the first that ends differently, with its state.
+/// Replays up to `length` steps of the search from another state with the same digest. Returns the first step
+/// that behaves differently, with the state to which it was applied.
 fn walk<'a>(
     graph: &Graph<'a>,
     (mut step, state): (&'a SearchedStep, &Node),
@@ -89,7 +92,7 @@ fn walk<'a>(
     None
 }
 
-/// Takes a step, and hashes all that a search sees of it.
+/// Applies an input to a node, and hashes everything about the result that a search can observe.
 fn behaviour(node: &mut Node, input: &Input) -> u64 {
     let mut effects = advance(node, input);
     for effect in &mut effects {
@@ -97,7 +100,7 @@ fn behaviour(node: &mut Node, input: &Input) -> u64 {
             (message.label, message.values) = Default::default();
         }
     }
-    // The order among different receivers, such as that of a hash map, changes no state.
+    // The order of messages to different receivers, which may come from a hash map, affects no state.
     compact_sort::by_number(&mut effects, |effect| match effect {
         Effect::Send(to, _) => u64::from(*to),
         _ => u64::MAX,
@@ -132,7 +135,7 @@ fn mismatch(descriptor: &Descriptor, step: &SearchedStep, state: &Node) -> Phras
     )
 }
 
-/// In the notation of scenarios.
+/// Formats the event of an encoded call in the notation of scenarios.
 fn event(descriptor: &Descriptor, call: &[u8]) -> String {
     let Some(Call::Step { event, .. }) = try_decode(call) else { return String::new() };
     match event {

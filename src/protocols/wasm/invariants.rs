@@ -14,20 +14,21 @@ const ELECTION_SAFETY: Invariant =
     Invariant { id: "election-safety", source: "", text: "An epoch has at most one leader." };
 const AGREEMENT: Invariant =
     Invariant { id: "agreement", source: "", text: "An index is never decided with two values." };
-/// It is the first, so that links stay valid when Raft gains an invariant.
+/// The invariant that no node traps. It is listed first, so that links stay valid when Raft gains an
+/// invariant.
 const NO_TRAP: Invariant = Invariant {
     id: "no-trap",
     source: "",
     text: "No step traps: the module never panics, and stays within its limits.",
 };
 
-/// History variables.
+/// History variables: facts about the run so far, recorded for the invariant checks.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Ghost {
     pub(super) raft: raft::Ghost,
     /// The first leader of each epoch.
     leaders: SortedMap<u64, NodeId>,
-    /// The first value of each index.
+    /// The first value decided at each index.
     decided: Records,
 }
 
@@ -44,7 +45,7 @@ pub fn listed(declared: &[Declared]) -> Result<Vec<Invariant>, Phrase> {
     Ok(all)
 }
 
-/// A bit for each invariant of which this node has reported a fact.
+/// A bit mask of the invariants for which this node has reported a relevant fact.
 pub fn witnessed(node: &Node) -> u16 {
     if node.disk.raft().is_some_and(|it| it.is_leader() && it.disk.log.last_index() > 0) {
         return EVERY_INVARIANT;
@@ -75,7 +76,7 @@ pub fn check(
             report(it + 1, why)
         });
     }
-    // While its disk is held, a node has told nobody, and a crash may undo what it has done.
+    // While a node's disk writes are held back, it has sent nothing, and a crash may undo what it has done.
     let is_effective = |node: &&Node| std::ptr::eq(&node.disk, disk) || node.disk.synced.is_some();
     let Some(node) = cluster.node(id).filter(is_effective) else { return };
     for (epoch, _) in node.led.iter() {

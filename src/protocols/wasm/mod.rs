@@ -1,7 +1,8 @@
 //! Nodes that are WebAssembly modules (docs/modules.md): other people's libraries behind the interface of
 //! `crates/guest`, run by `crates/sandbox`.
 //!
-//! One machine runs all modules. As with user-defined protocols, disks and messages carry theirs with them.
+//! A single protocol implementation runs all modules. As with user-defined protocols, each disk and message
+//! carries a reference to its module.
 
 mod catalogue;
 mod descriptor;
@@ -36,7 +37,7 @@ pub use descriptor::ID;
 pub use sandbox::FILE_BYTES_MAX;
 use state::{Disk, Message, Node};
 
-/// The bytes that count as one value in the bounds of a run.
+/// The number of bytes that count as one value towards the size limits of a run.
 const VALUE_BYTES: usize = 32;
 
 /// The protocol that runs modules.
@@ -60,7 +61,7 @@ impl Protocol for Wasm {
         Some(catalogue::find(source).map_err(fault))
     }
 
-    /// A module that guarantees more says so.
+    /// Eventual consistency is only the default. A module with a stronger guarantee declares it.
     fn promises(&self, _: u16, _: &[u32]) -> Model {
         Model::Eventual
     }

@@ -19,12 +19,12 @@ use crate::protocol::{Cluster, Opaque, Protocol, Reply, Request, Tone, seen};
 use crate::protocols::raft::{self, Command, Configuration, Entry, Leader, Raft, Role};
 use stdx::Phrase;
 
-/// A node that has reported nothing since it had this disk.
+/// The mapped state of a node that has reported nothing since it started with this disk.
 pub fn stopped(disk: raft::Disk) -> Opaque {
     Arc::new(raft::Node::starting(NodeId(0), disk, 0, Configuration::default()))
 }
 
-/// Applies the facts among a step's effects.
+/// Updates the mapped Raft state from the facts that the module reported among a step's effects.
 pub fn update(node: &mut Node, input: &Input, effects: &[Effect]) {
     let is_fact = |effect: &Effect| matches!(effect, Effect::RaftState(_) | Effect::RaftEntry(..));
     let has_news = input.is_boot || effects.iter().any(is_fact);
@@ -47,7 +47,7 @@ pub fn update(node: &mut Node, input: &Input, effects: &[Effect]) {
             _ => {}
         }
     }
-    // While the disk is held, no commit is checked, so the former configuration is needed later.
+    // No commit is checked while disk writes are held back, so keep the former configuration for later.
     if raft.initial != before.initial && !input.is_boot {
         node.former_configuration = Some(Arc::clone(&before.initial));
     } else if raft.commit != before.commit && !input.is_disk_held {
@@ -122,11 +122,12 @@ pub fn check(
 fn as_checked(cluster: &Cluster<'_, Wasm>, id: NodeId) -> Option<Opaque> {
     let node = cluster.node(id)?;
     let (raft, durable) = (node.disk.raft()?, cluster.disk(id).raft()?);
-    // A module takes its writes for finished. While the disk is held, its commits are told to nobody.
+    // A module assumes that its writes have finished. While they are held back, its commits have not been
+    // revealed to anyone, so check only the durable commit index.
     if durable.commit < raft.commit {
         return Some(Arc::new(raft::Node { commit: durable.commit, ..raft.clone() }));
     }
-    // The entry that changes the configuration is committed by the former one.
+    // The entry that changes the configuration is committed by a quorum of the former configuration.
     let former = node.former_configuration.clone()?;
     let chain = |disk: &raft::Disk| disk.log.chain_at(raft.commit);
     let holders =
@@ -185,7 +186,8 @@ pub fn figure(seen: &Observation<'_, Wasm>) -> Picture {
     let mapped = Observation::new(RecentSteps { steps: &steps, ..seen.recent });
     let mut figure =
         mapped.map(|it| raft::figure::figure(&it, &seen.ghost().raft)).unwrap_or_default();
-    // Unlike the built-in Raft, a library may store its commit index, so a crash unsettles no entry.
+    // Unlike the built-in Raft, a library may store its commit index, so a crashed node's entries stay
+    // committed.
     for (id, tile) in seen.ids().zip(&mut figure.tiles).filter(|(id, _)| seen.node(*id).is_none()) {
         let commit = seen.disk(id).raft().map_or(0, |it| it.commit);
         for entry in tile.log_mut().into_iter().flat_map(|log| &mut log.entries) {
@@ -246,7 +248,7 @@ impl Observed for MappedStep<'_> {
     }
 
     fn rules(&self, _: NodeId) -> RuleSet {
-        // A module has none of Raft's switches.
+        // A module cannot switch Raft's rules off, so all count as on.
         RuleSet(!0)
     }
 

@@ -13,7 +13,7 @@ use stdx::Phrase;
 use stdx::sorted_map::SortedMap;
 use stdx::stable_hash::hash_of;
 
-/// The memory of a record beside its content.
+/// The memory overhead of a record in bytes, in addition to its content.
 const RECORD_BYTES: usize = 32;
 
 /// Byte strings by key, with a hash that is updated at each change.
@@ -61,8 +61,8 @@ impl Hash for Records {
     }
 }
 
-/// The durable records. Only the module can read them, so its last reports stay beside them, for the figure
-/// and the invariants of a crashed node.
+/// A module's durable records. Only the module can decode them, so the state that it last reported is kept
+/// with them, for the figure and the invariants of a crashed node.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Disk {
     pub module: Option<Arc<Module>>,
@@ -97,13 +97,13 @@ pub(crate) struct Node {
     pub disk: Disk,
     pub memory: sandbox::State,
     pub digest: Option<u64>,
-    /// Why it has stopped. It then ignores all events until it restarts.
+    /// The reason why the module trapped, if it did. The node then ignores all events until it restarts.
     pub trap: Option<Phrase>,
     /// The epochs that it has led since its boot, as keys.
     pub led: Records,
     /// The values that it has decided since its boot, by index.
     pub decided: Records,
-    /// An index that it decided with a second value.
+    /// An index for which the node decided a second, different value.
     pub redecided: Option<(u64, String)>,
     /// Raft's configuration before its last change, until the next commit.
     pub former_configuration: Option<Arc<raft::Configuration>>,
@@ -135,7 +135,8 @@ impl Node {
     }
 }
 
-/// All that the node has reported counts too, so a wrong digest cannot hide a difference there.
+/// The hash also covers everything that the node has reported, so a wrong digest cannot hide a difference
+/// there.
 impl Hash for Node {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (self.id, self.digest.unwrap_or(self.memory.id()), self.trap.is_some()).hash(state);

@@ -12,11 +12,11 @@ use crate::model::operation::{Operation, Outcome};
 use crate::protocol::{Answer, Context, Request};
 use stdx::{Phrase, meter, phrase};
 
-/// The fuel, and the bytes of output, that count as one unit of a run's work.
+/// The amount of fuel, and below it the bytes of output, that count as one unit of a run's work.
 const WORK_FUEL: u64 = 64;
 const WORK_BYTES: usize = 8;
 
-/// What a step depends on beside its node.
+/// Everything that a step depends on other than the node's state.
 #[derive(Clone)]
 pub(crate) struct Input {
     /// An encoded [`Call`].
@@ -52,7 +52,8 @@ pub fn take(context: &mut Context<'_, Wasm>, node: &mut Node, event: Event) {
     }
 }
 
-/// Changes the node, and returns the effects on the rest of the world. A trap has none.
+/// Runs one step of the module on the node, and returns the effects on the rest of the simulation. A step
+/// that traps has none.
 pub fn advance(node: &mut Node, input: &Input) -> Vec<Effect> {
     let step = node.memory.step(&input.call);
     meter::add(step.fuel / WORK_FUEL);
@@ -116,7 +117,7 @@ fn carry_out(context: &mut Context<'_, Wasm>, node: &mut Node, effect: Effect) {
         }
         Effect::Refuse(reason) => context.refuse(Phrase::Plain(reason)),
         Effect::Enforces(rule) => _ = context.enforces(RuleId(rule)),
-        // A crash may still undo all that happens while the disk is held.
+        // A crash may still undo everything that happens while disk writes are held back.
         Effect::Executes(index, request) if !context.is_disk_held => {
             context.executed(index, &host_request(&request));
         }

@@ -11,10 +11,10 @@ use stdx::{Phrase, phrase};
 
 const MESSAGES_MAX: u64 = 1000;
 const DISK_BYTES_MAX: u64 = 8 << 20;
-/// Of a disk, of decisions, and of a Raft log.
+/// The maximum number of records on a disk, of decided values, and of entries in a Raft log.
 const RECORDS_MAX: u64 = 10_000;
 const FIELDS_MAX: u64 = 1000;
-/// JavaScript's numbers are exact a little beyond this.
+/// The limit on numbers that a module reports. JavaScript's numbers are exact only a little beyond this.
 const NUMBER_MAX: u64 = 1 << 52;
 
 type Checked = Result<(), Phrase>;
@@ -23,7 +23,7 @@ struct Validator<'a> {
     node: &'a Node,
     input: &'a Input,
     messages: u64,
-    /// Of the Raft log, after the effects so far.
+    /// The last index of the Raft log, after the effects validated so far.
     last_index: u64,
 }
 
@@ -96,7 +96,8 @@ impl Validator<'_> {
         }
     }
 
-    /// A fact that nothing checks would look as if it were checked.
+    /// Rejects a fact whose invariant the module has not declared, because it would look checked when it is
+    /// not.
     fn declares(&self, invariant: Invariant, name: &str) -> Checked {
         match self.node.disk.module().declaration.invariants.contains(&invariant) {
             true => Ok(()),

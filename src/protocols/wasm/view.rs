@@ -1,4 +1,5 @@
-//! A module's nodes and messages for people: Raft's views if it reports Raft's state, and else its own.
+//! How a module's nodes and messages are displayed: with Raft's views if it reports Raft's state, and
+//! otherwise with the views that it supplies.
 
 use guest::View;
 use guest::wire::Value;
@@ -46,7 +47,7 @@ fn entry_text(text: &str) -> Phrase {
     operation.map_or_else(|_| text.said(), |operation| operation.brief())
 }
 
-/// The last entries of its log, if it has one.
+/// The last entries of the log in a module's view, if it has one.
 fn log(view: &View, most: usize) -> Option<LogView> {
     let log = view.log.as_ref()?;
     let hidden = log.entries.len().saturating_sub(most);
@@ -167,7 +168,7 @@ fn tables(seen: &Observation<'_, Wasm>) -> Picture {
             Some(_) => parts::row(short(name), short(value), 0, CellState::Settled),
             None => parts::row(short(name), "", 0, CellState::Missing),
         };
-        // Room for data that comes later, so that nodes do not move.
+        // Reserve rows for data that comes later, so that the nodes do not move when it arrives.
         let size = (view.fields.len() as u64 + seen.keys()).min(TABLE_ROWS_MAX as u64);
         let rows: Vec<Row> = pairs.map(row).collect();
         let capacity = size.max(rows.len() as u64);

@@ -7,7 +7,8 @@ use std::sync::{Mutex, PoisonError};
 
 use guest::{Descriptor, View};
 
-/// Bounds the memory and the time that a module with ever new texts takes.
+/// The maximum number of words noted. It bounds the memory and time used by a module that keeps producing new
+/// texts.
 const WORDS_MAX: usize = 2_000;
 const WORD_BYTES_MAX: usize = 120;
 
@@ -41,8 +42,8 @@ impl Vocabulary {
         newest_first.take(entries_shown).for_each(|(_, text)| self.note_value(text));
     }
 
-    /// Skips values with two or more digits, because a counter would fill the list. Values with one digit
-    /// are noted, because the tables translate some of them, such as “phase 1”.
+    /// Notes a displayed value, unless it has two or more digits, because a counter would fill the list.
+    /// Values with one digit are noted, because the translation tables have some of them, such as “phase 1”.
     pub fn note_value(&self, value: &str) {
         if value.bytes().filter(u8::is_ascii_digit).count() <= 1 {
             self.note(value);

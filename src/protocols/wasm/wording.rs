@@ -1,4 +1,5 @@
-//! The words for a step of a module that reports Raft's state. Other modules get the generic sentence.
+//! The sentences that describe a step of a module that reports Raft's state. Other modules get a generic
+//! sentence.
 
 use super::Wasm;
 use super::state::Message;
@@ -34,7 +35,8 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
     Some(special.unwrap_or_else(|| raft::changes(step, old, new)))
 }
 
-/// The reasons for refusals. They need the names that raft-rs gives to messages and their fields.
+/// Describes why a message was refused. This relies on the names that raft-rs gives to messages and their
+/// fields.
 fn on_message(
     step: &NodeStep<'_>,
     old: &Node,

@@ -25,7 +25,7 @@ pub fn execute(arguments: &NodesArguments) -> Result<Ending, Diagnostic> {
 fn run_on_page(plan: Plan, opens_browser: bool) -> Result<Ending, Diagnostic> {
     let interrupted = interrupt_flag();
     let live = crate::server::live::Live::open(opens_browser)?;
-    // Also with `--quiet`: the run cannot be ended and checked without its page.
+    // Print the address even with `--quiet`: the user needs the page to end the run and have it checked.
     output::raw(format_args!("The run is at {} (Ctrl-C stops it)\n", live.address()));
     let show = &mut |line| live.show(line);
     let completion = plan.verbose(output::mode().is_verbose).run(&mut Console {

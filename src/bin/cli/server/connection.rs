@@ -1,5 +1,4 @@
-//! Connections that end when nothing has moved on them for a while, so that those who forget theirs do not
-//! keep others out.
+//! Connections that close after an idle timeout, so that abandoned connections do not lock other clients out.
 
 use std::io::Result;
 use std::net::SocketAddr;
@@ -10,8 +9,8 @@ use axum::serve::Listener;
 use tokio::net::{TcpListener, TcpStream};
 use tokio_io_timeout::TimeoutStream;
 
-/// A listener whose connections end when a read or a write has waited so long. While the system has no room
-/// for another one, it waits and tries again.
+/// A listener whose connections close when a read or a write has waited for `idle`. If the system cannot
+/// accept another connection, it waits and tries again.
 pub struct Patient {
     pub listener: TcpListener,
     pub idle: Duration,

@@ -1,4 +1,5 @@
-//! The server of `nodes --live`: it sends the events of a run to a page, and receives the page's orders.
+//! The server of `nodes --live`: it sends the events of a run to a page, and receives the page's control
+//! commands (orders).
 //!
 //! It listens on localhost, and requires the token from the page's address. No request can name a program.
 
@@ -27,19 +28,19 @@ const TOKEN: &str = "x-playground-token";
 /// A long poll returns after this time, even without events.
 const POLL_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// The run ends when its page has been closed for so long; a reload is quicker.
+/// The run ends when its page has been closed for this long. Reloading the page takes less time.
 const CLOSED_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// The time that a page gets to fetch the last lines.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(3);
 
-/// The most bytes of an answer: more come with the next.
+/// The maximum size of a response with events, in bytes. The rest is sent in the next response.
 const ANSWER_BYTES_MAX: usize = 4 << 20;
 
-/// The most bytes of an order, which may hold a message.
+/// The maximum size in bytes of a control command from the page, which may contain a message.
 const ORDER_BYTES_MAX: usize = 5 << 20;
 
-/// A page, and the run that it shows.
+/// The server that connects a live run to the page that shows it.
 pub struct Live {
     shared: Arc<Shared>,
     orders: Receiver<Asked>,
@@ -54,7 +55,7 @@ struct Shared {
     hosts: [String; 2],
     token: String,
     lines: Mutex<Vec<String>>,
-    /// The number of lines.
+    /// The number of lines of the recording so far.
     count: watch::Sender<usize>,
     /// The number of lines that the page has fetched.
     read: AtomicUsize,
@@ -113,7 +114,7 @@ impl Live {
         &self.address
     }
 
-    /// The orders from the page.
+    /// The channel that receives the page's control commands.
     pub fn orders(&self) -> &Receiver<Asked> {
         &self.orders
     }
@@ -135,7 +136,7 @@ impl Live {
         {
             std::thread::sleep(Duration::from_millis(20));
         }
-        // The answer with the last lines is on its way.
+        // Give the response with the last lines time to be sent.
         self.runtime.shutdown_timeout(Duration::from_millis(100));
     }
 }
@@ -147,7 +148,7 @@ async fn end_when_closed(shared: Arc<Shared>) {
         let (pages, last) = *locked(&shared.present);
         if pages == 0 && last.is_some_and(|last| last.elapsed() > CLOSED_TIMEOUT) {
             let order = Order::new(Deed::End);
-            // Nobody takes orders when the run is over.
+            // Sending fails only if the run has already ended.
             let _ = shared.orders.send(Asked { order, answer: Box::new(|_| {}) });
             return;
         }
@@ -184,7 +185,7 @@ async fn answer(State(shared): State<Arc<Shared>>, request: Request) -> Response
     }
 }
 
-/// Counts a long poll until its request is dropped.
+/// A guard that counts a long poll as open until its request is dropped.
 struct Presence<'a>(&'a Shared);
 
 impl<'a> Presence<'a> {
@@ -203,7 +204,8 @@ impl Drop for Presence<'_> {
 }
 
 impl Shared {
-    /// True if a request comes from the page that the command opened, and from no other in the browser.
+    /// True if a request comes from the page that the command opened, and not from another page in the
+    /// browser.
     fn is_authorised(&self, headers: &HeaderMap) -> bool {
         let text = |name| headers.get(name).and_then(|value| value.to_str().ok());
         let host = text("host").unwrap_or_default();
@@ -211,7 +213,8 @@ impl Shared {
         self.hosts.iter().any(|known| known == host) && is_own && text(TOKEN) == Some(&self.token)
     }
 
-    /// The lines from this one on, as soon as there are any.
+    /// Responds with the lines of the recording from index `from` on, waiting until there are any (a long
+    /// poll).
     async fn events(&self, from: usize) -> Response<Body> {
         let _presence = Presence::new(self);
         self.read.fetch_max(from, Ordering::Relaxed);
@@ -230,7 +233,7 @@ impl Shared {
         plain(StatusCode::OK, text)
     }
 
-    /// Hands an order to the run, and returns the result.
+    /// Passes a control command from the page to the run, and responds with the result.
     async fn forward_order(&self, body: Body) -> Response<Body> {
         let Ok(bytes) = to_bytes(body, ORDER_BYTES_MAX).await else {
             return plain(StatusCode::PAYLOAD_TOO_LARGE, "An order has at most 5 MB.\n");
@@ -245,7 +248,7 @@ impl Shared {
         let (sender, answer) = oneshot::channel();
         // The page may be closed when the answer comes.
         let reply = |result| drop(sender.send(result));
-        // An order that nobody takes drops its sender, and so answers itself.
+        // If the run has ended, the failed send drops the reply channel, which ends the wait below.
         let _ = self.orders.send(Asked { order, answer: Box::new(reply) });
         match answer.await {
             Ok(Ok(())) => plain(StatusCode::OK, ""),

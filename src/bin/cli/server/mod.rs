@@ -21,7 +21,7 @@ use self::connection::Patient;
 use self::site::{HEADERS, Site, allows_gzip, policy};
 use crate::{Diagnostic, Ending, report, say};
 
-/// The longest time that a connection may lie idle. `serve --help` says it, too.
+/// The longest time that a connection may be idle. `serve --help` states the same value.
 const IDLE: Duration = Duration::from_secs(60);
 
 /// Serves a site until the process is stopped, and prints the address of one of its pages.
@@ -61,7 +61,7 @@ async fn listen(site: Site, port: u16, page: &str, open: bool) -> Result<()> {
             "no browser could be opened ({error}); open the address yourself"
         ));
     }
-    // One site for the life of the process: its files are sent without being copied.
+    // The site lives as long as the process, so leaking it lets its files be sent without being copied.
     let site: &'static Site = Box::leak(Box::new(site));
     if let Some(checkout) = site.checkout() {
         say!("Its files are read from {}", checkout.display());

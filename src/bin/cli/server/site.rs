@@ -15,12 +15,13 @@ use crate::embedded;
 use consensus_playground::course::shipped;
 use consensus_playground::scenario::presets;
 
-/// The pages. They lie outside www/, where a plain file server has them at the same addresses.
+/// The paths of the HTML pages. They lie outside www/, so that a plain file server serves them at the same
+/// addresses.
 pub const PAGES: [&str; 5] =
     ["/index.html", "/compare.html", "/consistency.html", "/programs.html", "/embed/index.html"];
 
-/// The folders of scripts and styles as the pages name them, each with the way from its page to the
-/// sources, which have the same names.
+/// The folders of bundled scripts and styles, as the pages refer to them. Each is paired with the relative
+/// path from its page to the unbundled sources, which have the same file names.
 const BUNDLES: [(&str, &str); 4] = [
     ("pkg/page/", ""),
     ("../pkg/embed/", ""),
@@ -31,10 +32,11 @@ const BUNDLES: [(&str, &str); 4] = [
 /// The folders that are served under their own names. Every other path but a page's is below www/.
 const FOLDERS: [&str; 3] = ["pkg", "scenarios", "q"];
 
-/// Names a checkout whose files are served instead of the built-in ones. Browser tests set it.
+/// The environment variable that names a checkout whose files are served instead of the built-in ones.
+/// Browser tests set it.
 const CHECKOUT_VARIABLE: &str = "CONSENSUS_PLAYGROUND_CHECKOUT";
 
-/// Sent with every answer.
+/// The headers sent with every response.
 pub const HEADERS: [(&str, &str); 4] = [
     ("X-Content-Type-Options", "nosniff"),
     // Another build may be served at this address a minute later.
@@ -47,7 +49,7 @@ pub const HEADERS: [(&str, &str); 4] = [
 /// The files that a server answers with.
 pub struct Site {
     built_in: BTreeMap<String, File>,
-    /// Read at each request, instead of the built-in files.
+    /// A checkout from which files are read at each request, instead of using the built-in files.
     checkout: Option<PathBuf>,
     scripts: Scripts,
 }
@@ -61,7 +63,7 @@ enum Scripts {
 
 struct File {
     content: &'static [u8],
-    /// Made when first asked for, so that starting costs nothing.
+    /// The gzip-compressed content, computed on first request so that start-up costs nothing.
     gzip: OnceLock<Vec<u8>>,
 }
 
@@ -72,14 +74,14 @@ pub struct Answer<'a> {
     pub status: u16,
     /// The media type of the body.
     pub media_type: &'static str,
-    /// True if the body is packed.
+    /// True if the body is compressed with gzip.
     pub is_gzip: bool,
     /// The bytes to send.
     pub body: Cow<'a, [u8]>,
 }
 
 impl Site {
-    /// The site as it ships.
+    /// The site with the built-in files and bundled scripts, as it is released.
     pub fn new() -> Site {
         Site::of(named_checkout(), Scripts::Bundled)
     }
@@ -94,7 +96,7 @@ impl Site {
     fn of(checkout: Option<PathBuf>, scripts: Scripts) -> Site {
         let mut site = Site { built_in: BTreeMap::new(), checkout, scripts };
         site.add("/scenarios/", presets::folder());
-        // The published crate of pkg/ has no room for a second copy.
+        // The course is not embedded with pkg/, whose published crate has no room for a second copy.
         site.add("/pkg/course/", shipped::folder());
         for (prefix, folder) in embedded::FOLDERS {
             site.add(prefix, folder);
@@ -170,8 +172,8 @@ impl Site {
                 BUNDLES.iter().fold(page, |page, (bundle, sources)| page.replace(bundle, sources));
             return Some(page.into_bytes().into());
         }
-        // A browser finds no npm package by its name. So a script that imports one only re-exports from it,
-        // and the bundle has a file of the same name with the package inside.
+        // A browser cannot import an npm package by name. So a script that imports one only re-exports from
+        // it, and is replaced by the bundle's file of the same name, which contains the package.
         let is_source = path.ends_with(".js") && !path.starts_with("/pkg/");
         if is_source && imports_package(&String::from_utf8_lossy(&content)) {
             return self.read_chunk(path.rsplit('/').next()?.strip_suffix("js")?);
@@ -179,7 +181,7 @@ impl Site {
         Some(content)
     }
 
-    /// The file of the page's bundle whose name has this beginning, before its hash.
+    /// Reads the file of the page's bundle whose name is `beginning` followed by a hash.
     fn read_chunk(&self, beginning: &str) -> Option<Cow<'static, [u8]>> {
         let paths: Vec<String> = match &self.checkout {
             Some(checkout) => {
@@ -214,7 +216,8 @@ fn is_page(path: &str) -> bool {
     PAGES.contains(&path)
 }
 
-/// True for the files that make crates of pkg/ and its folders, and for those that Cargo adds to a crate.
+/// True for the files that turn pkg/ and its subfolders into crates, and for those that Cargo adds to a
+/// crate.
 fn is_crate_file(path: &str) -> bool {
     let Some(("/pkg" | "/pkg/manual" | "/pkg/subjects", name)) = path.rsplit_once('/') else {
         return false;
@@ -286,7 +289,7 @@ fn media_type(path: &str) -> &'static str {
     }
 }
 
-/// True if gzip is worth it: pictures and fonts are packed already.
+/// True if gzip is worthwhile for a media type. Images and fonts are already compressed.
 fn shrinks(media_type: &str) -> bool {
     media_type.starts_with("text/")
         || media_type.starts_with("application/") && media_type != "application/octet-stream"

@@ -1,4 +1,5 @@
-//! `check --task`: the answers of a class to one task, with a record for each answer and requirement.
+//! `check --task`: grades the answers of a class of students to one task, with a record for each answer and
+//! requirement.
 
 use std::path::Path;
 use std::time::{Duration, Instant};
@@ -14,13 +15,14 @@ use super::{CheckArguments, TIME_LIMIT};
 use crate::{Diagnostic, output, report, say};
 use consensus_playground::course::assignment::{self, Assignment, Refusal};
 
-/// An answer gets so many times the time of the teacher's solution, and at least the second.
+/// The default time limit for an answer, as a multiple of the time that grading the teacher's solution took.
+/// The limit is at least `TIME_MIN`.
 const TIME_FACTOR: u32 = 10;
 const TIME_MIN: Duration = Duration::from_secs(10);
 const NOT_THE_TASK: &str = "this is not the teacher's task";
 const COLUMNS: &str = "file,line,name,task,requirement,verdict,reason";
 
-/// The task that all answers must be to.
+/// The teacher's task, against which all answers are graded.
 struct Teacher {
     task: Assignment,
     outline: String,
@@ -39,7 +41,7 @@ pub(super) fn grade_all(
             Entry::Skipped(path, why) => omitted.push(format!("{}: {why}", path.display())),
         }
     }
-    // A skipped file has no record in JSON.
+    // The JSON output has no record for a skipped file, so warn about it instead.
     omitted.iter().filter(|_| output::mode().is_json).for_each(|skipped| report::warning(skipped));
     let mapping = arguments.mapping.read()?;
     submissions::check_mapping(&mapping)?;
@@ -58,7 +60,7 @@ pub(super) fn grade_all(
         }
         omitted.extend(omissions.iter().map(|omission| format!("{file}: {omission}")));
     }
-    // CSV has no line for the verdict.
+    // The CSV output has no verdict line that could list the omissions, so warn about them instead.
     omitted.iter().filter(|_| arguments.csv).for_each(|omission| report::warning(omission));
     let count = |outcome| answers.iter().filter(|answer| answer.outcome() == outcome).count();
     Ok(Conclusion::of_all(&answers).omitting(IGNORED, omitted).with_summary(format!(
@@ -90,7 +92,7 @@ impl Teacher {
         teacher.time_limit = time_limit.unwrap_or((begun.elapsed() * TIME_FACTOR).max(TIME_MIN));
         for (message, mark) in graded.messages() {
             let error = Diagnostic::new(&message).at(&name.to_string(), &source, mark.line, 0);
-            // If empty gaps pass, no pass of the task means anything.
+            // If the task passes with its gaps left empty, a passing answer would prove nothing.
             if mark.is_refusal() || mark.conclusion.is_violated() && message.contains(EMPTY_GAPS) {
                 return Err(error);
             } else if !mark.conclusion.holds() {
@@ -105,7 +107,8 @@ impl Teacher {
             Ok(source) => self.grade_source(source),
             Err(why) => Graded::Refused(Mark::unreadable(0, why.clone())),
         };
-        // A record's own line is that of the submission in its file.
+        // The record's line field is the submission's line in its file, so the source line goes into the
+        // text.
         if let Graded::Refused(Mark { line: line @ 1.., conclusion }) = &mut graded {
             let reason = &conclusion.reasons()[0];
             *conclusion = Conclusion::violated(
@@ -117,7 +120,7 @@ impl Teacher {
     }
 
     fn grade_source(&self, source: &str) -> Graded {
-        // The texts themselves are compared: a checksum can be forged.
+        // Compare the text outside the gaps itself, because a checksum can be forged.
         match assignment::outline(source) {
             Ok(outline) if outline == self.outline => Graded::of(source, false, self.time_limit),
             Ok(_) | Err(Refusal::Changed(_)) => self.changed(source),
@@ -126,7 +129,8 @@ impl Teacher {
         }
     }
 
-    /// The refusal of a text that differs outside its gaps, with the first line that does.
+    /// Rejects an answer that differs from the task outside the gaps to be filled in, naming the first line
+    /// that differs.
     fn changed(&self, source: &str) -> Graded {
         let Some((line, expected)) = assignment::difference(source, &self.outline) else {
             return Graded::Refused(Mark::changed(
@@ -188,7 +192,8 @@ fn print(
     }
 }
 
-/// A text as a cell of CSV. An apostrophe keeps a spreadsheet from reading a formula, number or date.
+/// Formats text as a CSV cell. An apostrophe keeps a spreadsheet from reading it as a formula, number or
+/// date.
 fn cell(text: &str) -> String {
     let start = text.trim_start();
     let is_formula = start.starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);

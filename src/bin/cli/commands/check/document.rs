@@ -18,7 +18,7 @@ use consensus_playground::scenario::{TextError, program, text};
 impl Checker<'_> {
     pub(super) fn document(&mut self, document: &Text) {
         let Survey { found, unchecked } = find::survey(&document.name, &document.content);
-        // A document may lack runs. Other content may be a damaged input.
+        // A document without runs is fine, but a file of unknown kind without runs may be a damaged input.
         if found.is_empty() && document.kind == Kind::Unknown {
             let text = "Nothing was checked: this is no document, scenario, source code, history or \
                 recording.";
@@ -32,7 +32,8 @@ impl Checker<'_> {
 
     fn claim(&mut self, document: &Text, found: &Found) {
         let (first, indent) = (found.line as u32, found.column as u32);
-        // Only the lines of a block are lines of the document.
+        // A position within a scenario maps to a line of the document only if the scenario is in a code
+        // block.
         let locate = |within: Option<(u32, u32)>, message: &str| {
             let (line, column) = match (within, &found.claim) {
                 (Some((line, column)), Claim::Text { is_block: true, .. }) => {
@@ -75,10 +76,11 @@ impl Checker<'_> {
         if let Some(task) = task_of(&scenario) {
             return self.task(&task, Some(first));
         }
-        // A figure may show an anomaly, or have no steps at all. It only has to play as it is written.
+        // An embedded run may show an anomaly on purpose, or have no steps. It only has to replay as written.
         let replay = Replay::of(&scenario, recorded.as_ref());
         if replay.failures().next().is_none() {
-            // Only the challenges that the document itself writes out are its author's to mend.
+            // Challenges behind a link are not checked: the author can only fix those written out in the
+            // document.
             let is_address = matches!(found.claim, Claim::Address(_));
             if is_address || self.challenges(&scenario, |line, text| locate(Some((line, 1)), text))
             {
@@ -112,7 +114,7 @@ impl Checker<'_> {
     }
 }
 
-/// The sentence on the unchecked parts at these lines.
+/// The message that says why the parts of the document at these lines were not checked.
 fn omission(why: Unchecked, lines: &[usize]) -> String {
     let (noun, reason) = match why {
         Unchecked::ComputedElement => ("element", "with attributes from a template or a script"),

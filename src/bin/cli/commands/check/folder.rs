@@ -1,4 +1,4 @@
-//! The files that `check` takes from a folder, and its reasons for leaving the others.
+//! Selects the files of a folder that `check` reads, and gives the reasons for skipping the others.
 
 use std::fs::File;
 use std::io::Read;
@@ -14,11 +14,12 @@ const OTHER_KIND: &str = "Skipped (another kind of file).";
 /// An entry of a folder.
 pub enum Entry {
     File(PathBuf),
-    /// A file or folder, and the sentence with the reason.
+    /// A skipped file or folder, with a message that gives the reason.
     Skipped(PathBuf, &'static str),
 }
 
-/// The entries below a folder, in the order of their names; any other argument stands for itself.
+/// Lists the entries below a folder, sorted by name. An argument that is not a folder is returned as the only
+/// entry.
 pub fn entries(argument: &Path) -> Vec<Result<Entry, Diagnostic>> {
     if !argument.is_dir() {
         return vec![Ok(Entry::File(argument.to_owned()))];
@@ -72,7 +73,8 @@ fn why_not_opened(entry: &DirEntry) -> Option<&'static str> {
     }
 }
 
-/// `None` also for a file that cannot be read, which is reported later.
+/// The reason to skip a file that is probably meant for another program. `None` if the file should be
+/// checked, and also if it cannot be read, which is reported later.
 fn why_foreign(file: &Path) -> Option<&'static str> {
     let Ok(input) = Input::open(file) else { return why_packed(file) };
     let kind = input.kind();
@@ -80,7 +82,7 @@ fn why_foreign(file: &Path) -> Option<&'static str> {
         Kind::Source if !is_protocol(&input.preview()) => {
             Some("Skipped (Python that is no protocol).")
         }
-        // The ending .edn or .jsonl alone is no reason.
+        // The extension `.edn` or `.jsonl` is not enough: the content must also look like a history.
         Kind::ForeignHistory if classify("", input.preview().as_bytes()) != kind => {
             Some(OTHER_KIND)
         }
@@ -92,7 +94,9 @@ fn why_foreign(file: &Path) -> Option<&'static str> {
     }
 }
 
-/// Archives are common in folders. Only the name inside, as in `history.edn.xz`, makes one an input.
+/// The reason to skip a file that could not be opened as an input, such as an archive or a spreadsheet.
+/// Archives are common in folders, so one counts as an input only if it is gzip or its inner name suggests
+/// so, as in `history.edn.xz`.
 fn why_packed(file: &Path) -> Option<&'static str> {
     let mut head = Vec::new();
     File::open(file).ok()?.take(TEXT_BYTES_MAX as u64).read_to_end(&mut head).ok()?;
@@ -104,7 +108,8 @@ fn why_packed(file: &Path) -> Option<&'static str> {
     (!is_gzip && classify(&inner, b"") == Kind::Unknown).then_some(OTHER_KIND)
 }
 
-/// Tells a protocol, even one with mistakes, from other Python such as Sphinx's `conf.py`.
+/// True if Python source code is a protocol, even one with mistakes, and not other Python such as Sphinx's
+/// `conf.py`.
 fn is_protocol(source: &str) -> bool {
     let has =
         |starts: &[&str]| source.lines().any(|line| starts.iter().any(|it| line.starts_with(it)));

@@ -18,18 +18,18 @@ use crate::{Diagnostic, Ending, child, say};
 use consensus_playground::course::assignment::{self, Refusal};
 use consensus_playground::scenario::TextError;
 
-/// The name of the requirement that a teacher's text has beside those of its task.
+/// The name of the extra requirement on a teacher's file: the task must fail when its gaps are left empty.
 pub(super) const EMPTY_GAPS: &str = "with empty gaps";
 pub(super) const SAMPLED: &str = "a random range was too large to try every outcome";
 /// The kinds of reason for an answer that is refused without a search.
 const UNREADABLE: &str = "unreadable";
 const CHANGED: &str = "changed";
-/// The stack of a search: as large as that of a main thread.
+/// The stack size of a search thread, which is as large as that of a main thread.
 const STACK_BYTES: usize = 8 << 20;
 /// The time between a child's checks of its memory use.
 const MEMORY_PERIOD: Duration = Duration::from_millis(50);
 
-/// A conclusion, and the line of the source code that it is about, or 0.
+/// A grading result: a conclusion, and the line of the source code that it is about (0 if none).
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Mark {
     pub line: u32,
@@ -57,7 +57,7 @@ impl Mark {
         &self.conclusion.reasons()[0].kind
     }
 
-    /// The word of the field `verdict` in JSON and CSV.
+    /// The value of the field `verdict` in JSON and CSV output.
     pub fn word(&self) -> &str {
         match self.conclusion.outcome() {
             _ if self.is_refusal() => self.kind(),
@@ -67,7 +67,7 @@ impl Mark {
         }
     }
 
-    /// Why this is no pass; empty for a pass.
+    /// The reason why the answer did not pass; empty if it passed.
     pub fn reason(&self) -> &str {
         if self.conclusion.holds() { "" } else { self.conclusion.reasons()[0].text.as_str() }
     }
@@ -75,21 +75,22 @@ impl Mark {
 
 /// The result of grading.
 pub(super) enum Graded {
-    /// No requirement was searched.
+    /// The answer was rejected before any requirement was searched.
     Refused(Mark),
     Searched(Task),
 }
 
-/// A task that could be read.
+/// The grading results for a task whose source code could be read.
 pub(super) struct Task {
     pub checksum: String,
     /// True if a search met a random choice with too many outcomes to try.
     pub is_sampled: bool,
-    /// The name and mark of each requirement.
+    /// The name and result of each requirement.
     pub requirements: Vec<(String, Mark)>,
 }
 
-/// A child's report: first the task, then the conclusions in any order.
+/// A message from the grading child process, which sends the task first and then the conclusions in any
+/// order.
 #[derive(Serialize, Deserialize)]
 enum Message {
     /// The checksum, and the name and line of each requirement.
@@ -114,7 +115,8 @@ impl From<Refusal> for Graded {
 }
 
 impl Graded {
-    /// Grades source code. With `tries_empty_gaps` a teacher's text must also fail without its solution.
+    /// Grades source code. `tries_empty_gaps` is for a teacher's file, and also requires that the task fails
+    /// without its solution.
     pub fn of(source: &str, tries_empty_gaps: bool, limit: Duration) -> Self {
         if let Err(refusal) = assignment::outline(source) {
             return refusal.into();
@@ -159,7 +161,7 @@ pub(super) fn time_is_over(limit: Duration) -> String {
     format!("the limit of {} s was reached (--time-limit raises it)", limit.as_secs())
 }
 
-/// Has a child grade a request, and ends the child when the time is over.
+/// Grades a request in a child process, and kills the child when the time limit is reached.
 fn in_child(request: &str, limit: Duration) -> std::io::Result<Graded> {
     let deadline = Instant::now() + limit;
     let mut command = child::command()?;
@@ -167,7 +169,7 @@ fn in_child(request: &str, limit: Duration) -> std::io::Result<Graded> {
     let mut child = command.spawn()?;
     let (sender, messages) = mpsc::channel();
     if let (Some(input), Some(output)) = (child.stdin.as_mut(), child.stdout.take()) {
-        // If the child is gone, its messages end.
+        // A write error can be ignored: if the child has died, this shows as the end of its messages.
         let _ = writeln!(input, "{request}");
         std::thread::spawn(move || {
             let mut lines = BufReader::new(output).lines().map_while(Result::ok);
@@ -184,7 +186,8 @@ fn in_child(request: &str, limit: Duration) -> std::io::Result<Graded> {
     Ok(graded)
 }
 
-/// Reads a child's messages. A requirement without a conclusion gets the reason why they ended.
+/// Reads a child's messages. If they stop early, each requirement that has no conclusion yet gets the reason
+/// why they stopped.
 fn collect(receive: impl Fn() -> Result<Message, RecvTimeoutError>, limit: Duration) -> Graded {
     let (mut task, mut concluded, mut is_sampled) = (None, BTreeMap::new(), false);
     let (kind, reason) = loop {
@@ -218,7 +221,7 @@ fn send(message: &Message) {
     say!("{}", json!(message));
 }
 
-/// The work of a child.
+/// The entry point of the child process, which reads a request and grades it.
 pub(super) fn serve() -> Result<Ending, Diagnostic> {
     let request = std::io::stdin().lines().next().and_then(Result::ok).unwrap_or_default();
     let (source, tries_empty_gaps): (String, bool) = serde_json::from_str(&request)
@@ -260,7 +263,7 @@ fn search(source: &str, tries_empty_gaps: bool) -> Result<(), TextError> {
             Err(error) => refuse(error),
         }
     };
-    // Side by side, so that an endless search does not hide what a short one finds.
+    // Search concurrently, so that an endless search does not hide what a short one finds.
     std::thread::scope(|scope| {
         for index in 0..=task.requirements.len() {
             let thread = std::thread::Builder::new().stack_size(STACK_BYTES);

@@ -2,22 +2,22 @@
 
 use stdx::conclusion::Conclusion;
 
-/// The number of files that a sentence names before it counts the rest.
+/// The maximum number of files that a message lists by name. The rest are only counted.
 const NAMES_MAX: usize = 2;
 
-/// One omission, and the files that have it.
+/// One omission (something that was not checked), and the files to which it applies.
 struct Group {
     kind: String,
     text: String,
     files: Vec<String>,
 }
 
-/// Omissions in the order of their first file.
+/// The omissions of all inputs, ordered by the first file to which each applies.
 #[derive(Default)]
 pub struct Omissions(Vec<Group>);
 
 impl Omissions {
-    /// False if this file already has this omission.
+    /// Records an omission for a file. Returns false if it was already recorded for that file.
     pub fn add(&mut self, file: &str, kind: &str, text: &str) -> bool {
         let known = self.0.iter().position(|group| group.kind == kind && group.text == text);
         let index = known.unwrap_or_else(|| {
@@ -35,14 +35,15 @@ impl Omissions {
         self.append(conclusion, |group| vec![group.text.clone()])
     }
 
-    /// Adds an omission for each file, for programs.
+    /// Adds the omissions to a conclusion separately for each file, for machine-readable output.
     pub fn by_file(&self, conclusion: Conclusion) -> Conclusion {
         self.append(conclusion, |Group { text, files, .. }| {
             files.iter().map(|file| format!("{file}: {text}")).collect()
         })
     }
 
-    /// Adds one omission for all files that share it, so that the verdict's line stays short.
+    /// Adds each omission to a conclusion once for all files that share it, so that the verdict line stays
+    /// short.
     pub fn summarised(&self, conclusion: Conclusion) -> Conclusion {
         self.append(conclusion, |Group { text, files, .. }| {
             vec![match files.len() {

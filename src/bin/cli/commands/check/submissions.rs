@@ -14,15 +14,17 @@ use consensus_playground::input::check_address;
 use consensus_playground::input::find::{self, Claim};
 use consensus_playground::scenario::{Scenario, text};
 
-/// The most characters of a student's name.
+/// The maximum length of a student's name, in characters.
 const NAME_MAX: usize = 100;
 const NO_CODE: &str = "expected a link with source code";
 const NAME: &str = "name";
 const LINK: &str = "link";
-/// Parts of the titles of columns. Without them, a student is named by all cells beside the link.
+/// Substrings that identify the name column by its title. If no column matches, all cells other than the link
+/// are taken as the student's name.
 const NAME_TITLES: [&str; 3] = ["name", "student", "姓名"];
 const LINK_TITLES: [&str; 3] = ["link", "url", "链接"];
-/// The words of which a whole title consists. “No link yet” and “Student A” have others, too.
+/// The words that column titles are made of. A cell counts as a title if all its words are in this list,
+/// which excludes “No link yet” and “Student A”.
 const TITLE_WORDS: &str = "\
     name names surname username firstname lastname fullname nickname student students author user login \
     who id number email e mail address timestamp time date team group first last full given family link \
@@ -32,24 +34,24 @@ const TITLE_WORDS: &str = "\
 const MAY_BE_HEADER: &str =
     "if this line is the header, name its columns with --column name=TITLE,link=TITLE";
 
-/// One answer of a file.
+/// One student's answer within a file.
 pub(super) struct Submission {
     pub line: usize,
     pub name: String,
-    /// Its source code, or why it has none.
+    /// The answer's source code, or the reason why it has none.
     pub source: Result<String, String>,
 }
 
-/// The content of a file.
+/// The answers found in one file.
 #[derive(Default)]
 pub(super) struct Submissions {
-    /// At least one, so that no file goes without a record.
+    /// The answers. There is always at least one, so that every file gets a record in the output.
     pub all: Vec<Submission>,
-    /// Sentences on the lines and columns that belong to no answer.
+    /// Messages about the lines and columns that belong to no answer.
     pub omissions: Vec<String>,
 }
 
-/// Refuses a mapping that no class list can use.
+/// Rejects a column mapping that cannot apply to a table of students' answers.
 pub(super) fn check_mapping(mapping: &Mapping) -> Result<(), String> {
     if mapping.words().next().is_some() {
         return Err("--word is for histories, and not for --task".to_owned());
@@ -62,7 +64,8 @@ pub(super) fn check_mapping(mapping: &Mapping) -> Result<(), String> {
     }
 }
 
-/// Reads a file. Without a mapping, as for the teacher's file, a table is read like any other text.
+/// Reads the answers in a file. Without a column mapping, as for the teacher's file, a table is read like any
+/// other text.
 pub(super) fn read(file: &Path, mapping: Option<&Mapping>) -> Result<Submissions, Diagnostic> {
     let whole = |source| Submissions {
         all: vec![Submission { line: 1, name: String::new(), source }],
@@ -109,7 +112,8 @@ fn ignored_lines(lines: &[usize], reason: &str) -> Option<String> {
     (!lines.is_empty()).then(|| format!("Ignored {count} {reason}: {numbers}."))
 }
 
-/// In a table of one column, every line below the title is somebody's answer. Other texts may have prose.
+/// Collects the answers of a text line by line. In a table of one column (`is_column`), every line below the
+/// title is somebody's answer, whereas other texts may also contain prose.
 fn in_lines(content: &str, claims: &[find::Found], is_column: bool) -> Submissions {
     let lines: Vec<&str> = content.lines().collect();
     let at = |line: usize, source| {
@@ -129,7 +133,7 @@ fn in_lines(content: &str, claims: &[find::Found], is_column: bool) -> Submissio
         if spans.iter().any(|span| span.contains(&line)) {
             continue;
         }
-        // An address that lost its end is somebody's answer, too.
+        // A truncated link still counts as somebody's answer.
         if content.contains("://") {
             all.push(at(line, Err(NO_CODE.to_owned())));
         } else if is_column
@@ -146,7 +150,8 @@ fn in_lines(content: &str, claims: &[find::Found], is_column: bool) -> Submissio
     Submissions { all, omissions: Vec::from_iter(ignored_lines(&ignored, "without a link")) }
 }
 
-/// The words of a line before its link, or else after it, without the signs of a list around them.
+/// Extracts a student's name from a line: the words before the link, or else after it, without list
+/// punctuation.
 fn name_in(line: &str) -> String {
     let Some(link) = line.find("://").or(line.find("#v")) else { return String::new() };
     let before =
@@ -165,7 +170,7 @@ fn has_address(cell: &str) -> bool {
     cell.contains("://") || cell.contains("#v1.")
 }
 
-/// The rows of a text whose links stand in cells; `None` for other texts.
+/// Parses a text as a table with links in its cells; `None` if it is not such a table.
 fn rows_of<'a>(input: &'a Text, is_declared: bool) -> Result<Option<Table<'a>>, Diagnostic> {
     let usual = Table::shape(&input.content).map(|(delimiter, _)| delimiter);
     for delimiter in usual.into_iter().chain(DELIMITERS) {
@@ -201,7 +206,8 @@ fn has_part(title: &str, parts: &[&str]) -> bool {
     parts.iter().any(|part| title.contains(part))
 }
 
-/// True for a cell that is a title by all its words, or that asks the student for something.
+/// True if a cell looks like a column title: all its words are in `TITLE_WORDS`, or it asks for “your” name
+/// or link.
 fn is_title(cell: &str) -> bool {
     let cell = cell.to_lowercase();
     let words = || cell.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
@@ -211,8 +217,9 @@ fn is_title(cell: &str) -> bool {
     !cell.contains('@') && (is_question || words().any(|it| it.len() > 1) && words().all(is_known))
 }
 
-/// The index of the header: of the rows above the first link, that with the most titles. A first student
-/// without a link has the shape of a header, so a row needs a title or the user's word to be one.
+/// Finds the index of the header row: of the rows above the first link, the one with the most titles. A first
+/// student without a link looks like a header, so a row qualifies only if it has a known title or one that
+/// the user named.
 fn header_of(table: &Table<'_>, mapping: &Mapping) -> Option<usize> {
     let is_mapped = |cell: &str| mapping.columns().any(|(_, name)| name == title(cell));
     let above =
@@ -272,7 +279,8 @@ impl Columns {
     }
 }
 
-/// An answer for each link, and for each row without one. `None` if the text is no table with links.
+/// Collects the answers in a table: one for each link, and one for each row without a link. `None` if the
+/// text is not a table with links.
 fn in_table(input: &Text, mapping: &Mapping) -> Result<Option<Submissions>, Diagnostic> {
     let is_declared = is_table_name(&input.name) || mapping.columns().next().is_some();
     let Some(mut table) = rows_of(input, is_declared)? else { return Ok(None) };

@@ -14,12 +14,12 @@ use crate::{output, report, say};
 
 #[derive(Default)]
 pub struct Tally {
-    /// The name of the present input.
+    /// The name of the input that is being checked.
     name: String,
     findings: Findings,
-    /// The number of checked items, by their noun.
+    /// The number of checked items of each kind, keyed by the noun that the summary uses for the kind.
     items: BTreeMap<&'static str, usize>,
-    /// True if the one input is no folder, so that omissions need no name.
+    /// True if there is only one input and it is not a folder, so that omissions need no file name.
     is_single: bool,
     /// The omissions within checked files, which the verdict's line states first.
     omitted: Omissions,
@@ -42,7 +42,7 @@ impl Tally {
         *self.items.entry(noun).or_default() += 1;
     }
 
-    /// Records an item that opens and plays as it is written.
+    /// Records an item that could be parsed and replays as written.
     pub fn valid(&mut self, noun: &'static str) {
         self.count(noun);
         self.findings.evidence(1, format!("{}: a {noun} is valid.", self.name));
@@ -91,7 +91,7 @@ impl Tally {
         }
     }
 
-    /// Records a part of the present input that was not checked.
+    /// Records a part of the current input that was not checked.
     pub fn ignore(&mut self, text: &str) {
         self.omit(IGNORED, text);
     }
@@ -121,7 +121,8 @@ impl Tally {
         omitted.iter().for_each(|omission| self.omit(&omission.kind, omission.text.as_str()));
     }
 
-    /// Records an omission. With several inputs it also gets a note, as the verdict's line cannot list all.
+    /// Records an omission. With several inputs it also prints a note, as the verdict line cannot list them
+    /// all.
     fn omit(&mut self, kind: &str, text: &str) {
         if self.omitted.add(&self.name, kind, text) && !self.is_single {
             self.note(text);
@@ -169,7 +170,7 @@ impl Tally {
             false => Omissions::summarised,
         };
         let conclusion = add(&self.skipped, add(&self.omitted, self.conclusion()));
-        // Programs take each object on standard output for a failure.
+        // Programs treat each JSON object on standard output as a failure, so omissions are warnings instead.
         if output::mode().is_json {
             conclusion
                 .omitted()

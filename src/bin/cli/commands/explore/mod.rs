@@ -1,4 +1,4 @@
-//! `explore`: every run of a scenario within budgets, the shortest first or in another order.
+//! `explore`: searches every run of a scenario within a budget, shortest first or in another order.
 
 mod arguments;
 #[cfg(feature = "parallel")]
@@ -35,9 +35,9 @@ use crate::{Diagnostic, Ending, report};
 const TIME_REACHED: &str = "time reached";
 /// The result of a search that Ctrl-C ended.
 const STOPPED: &str = "stopped";
-/// The result of a search that used as much memory as it may.
+/// The result of a search that reached its memory limit.
 const MEMORY_REACHED: &str = "memory reached";
-/// The result of a search of which another process is gone.
+/// The result of a distributed search that lost one of its other processes.
 const PROCESS_LOST: &str = "process lost";
 
 pub fn execute(arguments: &ExploreArguments) -> Result<Ending, Diagnostic> {
@@ -81,13 +81,13 @@ pub fn execute(arguments: &ExploreArguments) -> Result<Ending, Diagnostic> {
 /// The result of one search.
 struct Explored {
     conclusion: Conclusion,
-    /// `Running` if it was interrupted.
+    /// The final state of the search; `Running` if it was interrupted.
     progress: Progress,
     distinct: u64,
     /// What `--json` prints.
     value: Value,
     report: Option<SearchReport>,
-    /// The run that was found.
+    /// The transcript of the run that was found.
     transcript: Vec<String>,
     caveats: Vec<Caveat>,
 }
@@ -95,11 +95,11 @@ struct Explored {
 /// A search that has ended, how it ended, and its evidence.
 type Searched<S> = (Box<dyn Search<S>>, Waited, Evidence);
 
-/// Wraps a search in one that goes on where it ends.
+/// A function that wraps a search in another one, which continues when the first has ended.
 type Extend<S> = fn(Box<dyn Search<S>>, Limits, &Evidence) -> Box<dyn Search<S>>;
 
-/// Searches to the end, to a limit, or until Ctrl-C. What `extend` adds runs on this thread, and `added` is
-/// the evidence of that.
+/// Runs a search to its end, to a limit, or until Ctrl-C. The continuation that `extend` adds runs on this
+/// thread, and `added` collects the evidence of that continuation after a parallel search.
 #[cfg_attr(not(feature = "parallel"), expect(unused_variables))]
 fn run<S: Hints<State: Send> + 'static>(
     task: Task<S>,
@@ -147,7 +147,7 @@ fn run<S: Hints<State: Send> + 'static>(
     Ok((search, waited, evidence))
 }
 
-/// Advances a search on this thread for as long as it may go on.
+/// Advances a search on this thread until it ends or is interrupted.
 fn advance<S: Space>(search: &mut dyn Search<S>, watch: &Watch) -> Waited {
     watch.wait_for(&mut |states| {
         (search.advance(states) == Progress::Running).then(|| search.counts())
@@ -284,7 +284,8 @@ fn search_worlds(
     })
 }
 
-/// The lines that follow a found run and show that liveness fails: the repairs, and the time that passes.
+/// The scenario lines to append to a counterexample to show that liveness fails: they repair the faults and
+/// let time pass.
 fn afterwards(scenario: &Scenario, counterexample: &Counterexample) -> Vec<String> {
     let steps = counterexample
         .scenario
@@ -295,7 +296,7 @@ fn afterwards(scenario: &Scenario, counterexample: &Counterexample) -> Vec<Strin
     acts.map(|step| scenario.step_text(step).to_string()).collect()
 }
 
-/// The limit or interruption that ended a search, with the option that changes it.
+/// Describes the limit or interruption that ended a search, and names the option that changes it.
 fn early_end<S: Space>(
     search: &dyn Search<S>,
     waited: &Waited,

@@ -12,9 +12,9 @@ use super::rising::{LARGEST, SATURATED};
 use crate::{memory, modules, output, report, say};
 use consensus_playground::explore::{Budget, HandlerReport, PropertyReport, SearchReport};
 
-/// The kinds of caveat that a report restates.
+/// The kinds of caveat that the search report already states.
 const IN_REPORT: [&str; 3] = ["cluster", "budget", "handlers"];
-/// The transitions that a search leaves out: their name in the result, and the same in words.
+/// The kinds of transition that a search prunes: the key of each in the JSON result, and its description.
 const LEFT_OUT: [(&str, &str); 6] = [
     ("dead", "deliveries of obsolete messages"),
     ("idle", "steps without effect"),
@@ -35,7 +35,7 @@ pub(super) fn print(Explored { value, report, transcript, caveats, conclusion, .
     }
     if let Some(report) = report {
         properties(report);
-        // A search that ends at a finding has not tried to reach the rest.
+        // A search that stopped at a finding says nothing about what else is reachable.
         if value["result"] != "found" {
             coverage(report, conclusion);
         }
@@ -75,7 +75,7 @@ fn joined(value: &Value) -> Option<String> {
     Some(value.as_array()?.iter().map(text).collect::<Vec<_>>().join(", "))
 }
 
-/// A budget as `--budget` takes it.
+/// Formats a budget in the syntax of `--budget`.
 fn budget(value: &Value) -> String {
     match Budget::parse(text(value)) {
         Ok(budget) if !budget.is_empty() => budget.in_words().replace(' ', ""),
@@ -156,7 +156,7 @@ fn counts(value: &Value) {
     if let Some(looked_for) = joined(&value["lookedFor"]) {
         say!("looked for: {looked_for}; within {}", budget(&value["budget"]));
     }
-    // Without a finding, a caveat says this.
+    // If nothing was found, a caveat already lists these invariants.
     if let Some(names) = joined(&value["alreadyViolated"]).filter(|_| value["result"] == "found") {
         say!("already violated at the start, so ignored: {names}");
     }

@@ -10,12 +10,13 @@ use crate::Diagnostic;
 use consensus_playground::explore::{Ladder, Progress};
 use consensus_playground::model::budget::Budget;
 
-/// The end of the searches where a larger budget adds no states.
+/// The result when the series of searches ends because a larger budget adds no states.
 pub(super) const SATURATED: &str = "saturated";
-/// Their end where the budget is empty, or has the most of each kind.
+/// The result when the budget cannot be raised: it is empty, or at the maximum for every kind of event.
 pub(super) const LARGEST: &str = "largest budget";
 
-/// The result for the first budget with a finding, or else for the largest that was exhausted.
+/// Searches with increasing budgets. Returns the result for the first budget with a finding, or else for the
+/// largest that was searched exhaustively.
 pub(super) fn explore(
     arguments: &ExploreArguments,
     query: &Query,

@@ -96,7 +96,8 @@ fn verdict_of(cell: &CellView) -> String {
     format!("{sign} {}", cell.failure.as_ref().map_or(cell.text.as_str(), |words| &words.en))
 }
 
-/// The header lines and options of the whole table, of each row and of each column.
+/// The scenario header lines and options that apply to the whole table, to each row and to each column, as
+/// pairs of a title and the lines.
 fn own_lines(view: &TableView) -> impl Iterator<Item = (&str, &str)> {
     let headings = view.designs.iter().chain(&view.circumstances);
     let named = headings.map(|it| (it.title.en.as_str(), it.lines.as_str()));

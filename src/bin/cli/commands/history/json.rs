@@ -18,7 +18,7 @@ pub(super) fn print(checked: &Checked) {
     report::json(object(checked), Some(&conclusion));
 }
 
-/// Operations are named by their place in the order of calls, from 0.
+/// The JSON object for a checked history. Operations are identified by their index in call order, from 0.
 fn object(Checked { content, checks, strongest }: &Checked) -> Value {
     let file = &content.file;
     let recorded = file.recorded();

@@ -26,7 +26,8 @@ use crate::{Ending, child, report};
 struct Checked {
     content: Content,
     checks: Vec<Check>,
-    /// The models that hold, unless the strongest of all was requested and holds.
+    /// The strongest models that the history satisfies. `None` if they were not computed, for example because
+    /// the strongest of all was requested and holds.
     strongest: Option<Strongest>,
 }
 
@@ -40,7 +41,7 @@ struct Check {
 /// The conclusions of the command's checks so far.
 struct Tally {
     conclusions: Vec<Conclusion>,
-    /// The omissions of each history, which its checks share.
+    /// What was left unchecked in each history. These omissions apply to all checks of that history.
     omissions: Vec<String>,
     expected: usize,
 }

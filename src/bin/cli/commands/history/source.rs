@@ -1,4 +1,4 @@
-//! Sources of a history: a file, or what a test left in a folder.
+//! Finds and reads the source of a history: a file, or the output folder of a test run.
 
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -11,9 +11,10 @@ use stdx::conclusion::Conclusion;
 
 use super::HistoryArguments;
 
-/// Folders are looked into this deep: a store of runs has them by test and time, and clients below.
+/// The maximum depth to which folders are searched. A store of test runs nests them by test and then by time,
+/// with the clients' folders below that.
 const DEPTH_MAX: usize = 5;
-/// More folders of one depth are not looked into.
+/// The maximum number of folders that are searched at each depth.
 const FOLDERS_MAX: usize = 5_000;
 const LATEST: &str = "latest";
 
@@ -22,7 +23,7 @@ const LATEST: &str = "latest";
 pub(super) struct Source {
     pub(super) name: String,
     files: Result<Vec<PathBuf>, Diagnostic>,
-    /// Sentences on the rest of the folder.
+    /// Messages about the other contents of the folder, which are not checked.
     omissions: Vec<Phrase>,
 }
 
@@ -30,7 +31,7 @@ pub(super) struct Source {
 pub(super) struct Content {
     pub(super) name: String,
     pub(super) file: HistoryFile,
-    /// The omissions of the folder and of the file.
+    /// Messages about the parts of the folder and of the file that are not checked.
     pub(super) omissions: Vec<Phrase>,
     parts: Vec<Part>,
 }
@@ -81,7 +82,8 @@ impl Source {
         let (mut text, mut parts, mut line, mut misplaced) = (String::new(), Vec::new(), 1, None);
         for file in files {
             let input = Input::open(file)?;
-            // The kind only words the error, so a readable history is never refused for its name.
+            // The guessed kind of file only affects the error message, so a readable history is never
+            // rejected because of its name.
             misplaced = other_command(&input).filter(|_| arguments.format.is_none());
             // A text of any kind may still be a history, once its encoding is given.
             let instead = misplaced.clone().filter(|_| input.kind() == Kind::Module);
@@ -129,7 +131,7 @@ impl Source {
     }
 }
 
-/// An error at its column in this line of a file.
+/// Converts a parse error into a diagnostic that points to its column in the given line of a file.
 pub(super) fn located(error: &FileError, name: &str, text: &str, line: u32) -> Diagnostic {
     let excerpt = text.lines().nth(line.saturating_sub(1) as usize).unwrap_or_default();
     Diagnostic::new(&error.message).at(name, text, line, error.column(excerpt).unwrap_or(0))
@@ -144,7 +146,7 @@ fn text_of(input: Input, arguments: &HistoryArguments) -> Result<String, Diagnos
     })
 }
 
-/// The error for an input that another command reads.
+/// The error for an input that is meant for another subcommand; `None` if it may be a history.
 fn other_command(input: &Input) -> Option<Diagnostic> {
     let is_other = !matches!(input.kind(), Kind::History | Kind::ForeignHistory | Kind::Unknown);
     is_other.then(|| format!("{}: {}", input.name(), input.kind().refusal("a history")).into())
@@ -158,12 +160,12 @@ fn place(parts: &[Part], line: u32) -> (Option<&str>, u32) {
 }
 
 impl Content {
-    /// The file of a line, where there are several, and the line in that file.
+    /// Maps a line of the combined text to its file (`None` if there is only one) and its line in that file.
     pub(super) fn place(&self, line: u32) -> (Option<&str>, u32) {
         place(&self.parts, line)
     }
 
-    /// A line in words.
+    /// Describes the position of a line for use in a message.
     pub(super) fn line(&self, line: u32) -> String {
         match self.place(line) {
             (Some(name), line) => format!("{name}, line {line}"),
@@ -208,12 +210,13 @@ fn in_folder(folder: &Path) -> Result<Source, Diagnostic> {
     Ok(Source { name, files: Ok(files), omissions: omitted_from(&paths) })
 }
 
-/// The files below a folder. A folder that is not listed, such as one within a run, ends with a slash.
+/// Lists the files below a folder. A subfolder whose contents are not listed, such as one within a run,
+/// appears with a trailing slash.
 fn paths_in(root: &Path) -> Vec<String> {
     let (mut paths, mut folders) = (Vec::new(), vec![String::new()]);
     let real = |inner: &str| root.join(inner).canonicalize().ok();
     let (real_root, latest) = (real(""), real(LATEST));
-    // Jepsen links to its runs. Each run counts once, and by the name `latest` if it has that link.
+    // Jepsen creates symbolic links to its runs. Count each run once, as `latest` if that link points to it.
     let is_double = |inner: &str| {
         let target = real(inner);
         let is_inside =

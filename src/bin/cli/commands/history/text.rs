@@ -11,14 +11,14 @@ use super::{Check, Checked, Content, HistoryArguments};
 use crate::output::{self, say};
 use crate::report;
 
-/// The most operations that cannot be ordered and are still printed.
+/// The maximum number of conflicting operations that are printed.
 const CULPRITS_MAX: usize = 12;
-/// A sentence is cut to so many characters: values may be long.
+/// The maximum length of a printed sentence in characters, needed because values may be long.
 const SENTENCE_MAX: usize = 500;
-/// An operation is cut to so many characters.
+/// The maximum length of a printed operation, in characters.
 const LABEL_MAX: usize = 100;
 
-/// The verdict in a sentence, which goes on after the file's name.
+/// The verdict as a sentence that is printed after the file's name.
 pub(super) fn sentence(content: &Content, check: &Check) -> String {
     let (name, verdict) = (&check.name, &check.answered.verdict);
     let is_test = content.file.recorded().subject.invariant.is_some();
@@ -123,7 +123,7 @@ pub(super) fn print_facts(checked: &Checked, arguments: &HistoryArguments) {
     facts(checked, arguments).iter().for_each(|sentence| say!("  {sentence}"));
 }
 
-/// An option whose absence may have caused the violation.
+/// A hint about an option whose absence may have caused the violation.
 fn hint(
     recorded: &Recorded,
     violation: &Violation,
@@ -160,7 +160,7 @@ fn hint(
     }
 }
 
-/// One operation, by its line and client.
+/// Prints one operation with its line and client.
 fn print_operation(content: &Content, place: u32) {
     let recorded = content.file.recorded();
     let record = &recorded.history.records[place as usize];
@@ -170,7 +170,7 @@ fn print_operation(content: &Content, place: u32) {
     say!("    {line}: client {client}: {what}{open}");
 }
 
-/// The cycle of dependencies, with the reason for each, and the levels that it excludes.
+/// Prints a dependency cycle, the reason for each dependency, and the isolation levels that it rules out.
 fn explain_finding(content: &Content, finding: &Finding) {
     match &finding.circle[..] {
         [] => {
@@ -193,7 +193,7 @@ fn explain_finding(content: &Content, finding: &Finding) {
     say!("  {}{also} excludes {}.", finding.name, excluded.join(", "));
 }
 
-/// The operations that cannot be ordered, and how far an order went.
+/// Prints the operations that cannot be ordered, and how far the longest valid order got.
 fn explain(content: &Content, violation: &Violation) {
     let culprits = &violation.culprits;
     match content.file.recorded().subject.invariant {

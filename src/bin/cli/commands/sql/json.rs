@@ -128,7 +128,7 @@ fn row(values: &Row) -> Json {
     values.iter().map(value).collect()
 }
 
-/// A fraction is a string, which keeps its digits.
+/// Converts a SQL value to JSON. A number with a fraction becomes a string, which preserves its digits.
 fn value(value: &Value) -> Json {
     let integer = match value {
         Value::Null => return Json::Null,

@@ -7,7 +7,7 @@ use super::Linker;
 use crate::modules::replay_command;
 use crate::{report, say};
 
-/// The most rows of a table, and the most locks, that are listed. `--json` has all.
+/// The maximum number of rows listed per table, and of locks listed. `--json` prints them all.
 const LISTED_MAX: usize = 20;
 /// The most outcomes that are printed.
 const OUTCOMES_MAX: usize = 4;

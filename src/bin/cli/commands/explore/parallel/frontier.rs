@@ -3,10 +3,11 @@
 use std::collections::VecDeque;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-/// States with their fingerprints, in the order in which they were made: neighbours share cached work.
+/// A queue of states with their fingerprints, in the order in which they were generated, because neighbouring
+/// states share cached work.
 pub type Queue<State> = VecDeque<(u64, State)>;
 
-/// Aligned, so that two threads never write to one cache line.
+/// One thread's queue, aligned so that two threads never write to the same cache line.
 #[repr(align(128))]
 struct Slot<State>(Mutex<Queue<State>>);
 
@@ -27,7 +28,8 @@ impl<State> Frontier<State> {
         self.0[worker % self.0.len()].0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Gives a worker whose queue is empty the back half of another's; false if none has states to spare.
+    /// Work stealing: moves the back half of another worker's queue to this worker's empty queue. Returns
+    /// false if no worker has states to spare.
     pub fn steal(&self, worker: usize) -> bool {
         let stolen = (1..self.0.len()).find_map(|distance| {
             let mut other = self.of(worker + distance);

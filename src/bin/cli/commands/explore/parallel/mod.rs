@@ -1,7 +1,8 @@
 //! Breadth-first search on several threads, processes and hosts, as the main thread sees it.
 //!
-//! Each worker has a space of its own: threads that share one wait for each other's locks and reference
-//! counts. `worker.rs` has the method, the crate `cluster` the engine.
+//! Each worker has its own instance of the state space, because threads that share one contend for its locks
+//! and reference counts. `worker.rs` has the algorithm, and the crate `cluster` runs and connects the
+//! workers.
 
 mod frontier;
 mod status;
@@ -25,12 +26,13 @@ use consensus_playground::explore::{
     Counts, Evidence, Finding, Limits, Progress, Search, Space, run_along,
 };
 
-/// The longest wait for news, after which the caller looks at memory and Ctrl-C.
+/// The longest wait for a report from the workers, after which the caller checks the memory limit and Ctrl-C.
 const POLL: Duration = Duration::from_millis(10);
 
 enum Event {
     Round(Report),
-    /// The path back from the finding, and the evidence of all workers.
+    /// The fingerprints from the state that was found back to an initial state, and the evidence of all
+    /// workers.
     Evidence(Vec<u64>, Box<Evidence>),
     End(End),
 }
@@ -83,14 +85,15 @@ impl<S: Space<State: Send> + 'static> Parallel<S> {
         Ok(search)
     }
 
-    /// Waits a moment for news; returns the counts over all workers while they go on.
+    /// Waits briefly for a report from the workers. Returns their total counts, or `None` once they have
+    /// stopped.
     pub fn poll(&mut self) -> Option<Counts> {
         self.go_on();
         (!self.has_ended).then_some(self.report.counts)
     }
 
-    /// Passes this process's interruption on to all, and waits for the end. Returns the interruption that
-    /// ended the search, in whichever process, and the evidence of all workers.
+    /// Passes this process's interruption on to all workers, and waits for them to stop. Returns the
+    /// interruption that ended the search, in whichever process, and the evidence of all workers.
     pub fn finish(&mut self, own: Option<Interruption>) -> (Option<Interruption>, Evidence) {
         if let Some(interruption) = own {
             self.shared.interruption.get_or_init(|| interruption);

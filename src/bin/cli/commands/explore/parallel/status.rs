@@ -1,4 +1,5 @@
-//! The status that each worker sends to all after a round. All add up the same, and so decide alike.
+//! The status that each worker sends to all others after a round. Every worker computes the same total from
+//! these, so all take the same decisions.
 
 use serde::{Deserialize, Serialize};
 use stdx::Phrase;
@@ -14,15 +15,15 @@ pub struct Status {
     #[serde(with = "PrunedFields")]
     pub pruned: Pruned,
     pub table_bytes: u64,
-    /// States of the current level that are yet to be expanded.
+    /// The number of states of the current breadth-first level that are yet to be expanded.
     pub waiting: u64,
-    /// States of the next level.
+    /// The number of states in the next breadth-first level.
     pub next: u64,
     pub found: Option<Found>,
     pub interruption: Option<Interruption>,
 }
 
-/// A finding, and the state that has it.
+/// A violation or goal that the search found, and the state in which it found it.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Found {
     pub fingerprint: u64,

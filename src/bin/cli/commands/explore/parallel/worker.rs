@@ -1,11 +1,11 @@
-//! One worker's part of the search, in rounds.
+//! One worker's part of the parallel breadth-first search. It runs in rounds:
 //!
-//! 1. It expands states of the current level for a slice of time, and *claims* each successor: fingerprint
-//!    and parent go to the worker that owns the fingerprint.
+//! 1. The worker expands states of the current level for a slice of time, and *claims* each successor: it
+//!    sends the fingerprint and parent to the worker that owns the fingerprint.
 //! 2. Owners grant the first claim to each fingerprint. Workers keep the granted states for the next level.
-//! 3. All exchange their status.
+//! 3. All workers exchange their status.
 //!
-//! States never leave their process. So all workers search the first levels alike, until a level is wide
+//! States never leave their process. So every worker searches the first levels in full, until a level is wide
 //! enough for each to keep a share of it.
 
 use std::mem::take;
@@ -19,20 +19,21 @@ use super::status::{Found, Status};
 use crate::progress::Interruption;
 use consensus_playground::explore::{Counts, Limits, Progress, Space, Visited};
 
-/// The states of a level, for each worker, at which the level is shared out.
+/// A level is divided among the workers once it has this many states per worker.
 const SHARE_MIN: usize = 512;
-/// The states of a level at which it is shared out among any number of workers.
+/// A level with this many states is divided among the workers, however many workers there are.
 const COMMON_MAX: usize = 1 << 14;
-/// The number of neighbouring states that go to one process.
+/// The number of consecutive states that go to the same process when a level is divided.
 const BLOCK: usize = 8;
-/// The states of a round in the first levels. Time would not do: all workers must stop at the same state.
+/// The number of states expanded per round in the first levels, which every worker searches in full. A time
+/// slice would not work there, because all workers must stop at the same state.
 const COMMON_ROUND: usize = 256;
 /// The time for which states are expanded in a round.
 const SLICE: Duration = Duration::from_millis(100);
-/// States between two looks at the clock.
+/// The number of states expanded between two checks of the clock.
 const CLOCK_EVERY: usize = 16;
-/// The size of the cache of a worker's latest claims, which saves making most states twice. A larger one
-/// falls out of the processor's cache, and costs more than it saves.
+/// The size of the cache of a worker's latest claims, which avoids generating most duplicate states. A larger
+/// one would not fit in the processor's cache, and would cost more than it saves.
 const RECENT: usize = 1 << 13;
 
 /// The data that the threads of a process share.
@@ -64,28 +65,28 @@ pub struct Worker<'a, S: Space> {
     shared: &'a Shared<S::State>,
     index: usize,
     workers: usize,
-    /// True during the first levels, which all workers search alike.
+    /// True during the first levels, which every worker searches in full.
     is_common: bool,
-    /// The fingerprints that this worker owns, and all of the first levels.
+    /// The visited fingerprints that this worker owns, and all fingerprints of the first levels.
     visited: Visited,
     recent: Vec<u64>,
-    /// The claims of this round by owner: a fingerprint, its parent, the next fingerprint, and so on.
+    /// This round's claims, indexed by the owning worker. Each list alternates fingerprint and parent.
     claims: Vec<Vec<u64>>,
     claimed: Vec<(u64, S::State)>,
     next: Queue<S::State>,
-    /// The workers in the order in which their claims are looked at.
+    /// The order in which the claims of the workers are processed. The first claim to a state wins.
     precedence: Vec<usize>,
     status: Status,
     report: Report,
 }
 
-/// The owner of a fingerprint, by bits that the tables do not use.
+/// The worker that owns a fingerprint, chosen by bits that the hash tables do not use.
 fn owner(fingerprint: u64, workers: usize) -> usize {
     (usize::from((fingerprint >> 40) as u16) * workers) >> 16
 }
 
 impl<'a, S: Space> Worker<'a, S> {
-    /// A worker that has seen the initial states.
+    /// Creates a worker with the initial states in its queue.
     pub fn new(space: &'a S, shared: &'a Shared<S::State>, peers: &Peers<'_>) -> Self {
         let workers = peers.count();
         let mut worker = Worker {
@@ -95,7 +96,7 @@ impl<'a, S: Space> Worker<'a, S> {
             workers,
             is_common: true,
             visited: Visited::default(),
-            // No fingerprint belongs into a slot with its complement, so none is taken for claimed.
+            // A slot's complement never maps to that slot, so no fingerprint is mistaken for a recent claim.
             recent: (0..RECENT as u64).map(|slot| !slot).collect(),
             claims: vec![Vec::new(); workers],
             claimed: Vec::new(),
@@ -176,7 +177,7 @@ impl<'a, S: Space> Worker<'a, S> {
         }
     }
 
-    /// Makes, judges and claims a successor, unless it is known here already.
+    /// Generates a successor, checks it and claims it, unless this worker has already seen it.
     fn meet(&mut self, fingerprint: u64, parent: u64, make: &mut dyn FnMut() -> S::State) {
         self.status.generated += 1;
         let slot = fingerprint as usize % RECENT;
@@ -197,7 +198,8 @@ impl<'a, S: Space> Worker<'a, S> {
         }
     }
 
-    /// Sends the claims of this round, answers those of others with a bit each, and keeps what is granted.
+    /// Sends this round's claims to their owners, answers each claim of the other workers with one bit
+    /// (granted or not), and keeps the states that were granted to this worker.
     fn settle_claims(&mut self, peers: &mut Peers<'_>) {
         let received = peers.exchange(self.claims.iter_mut().map(take).collect());
         let mut answers = vec![Vec::new(); self.workers];
@@ -224,18 +226,19 @@ impl<'a, S: Space> Worker<'a, S> {
         let Shared { limits, frontier, interruption } = self.shared;
         self.status.waiting = frontier.of(self.index).len() as u64;
         self.status.next = self.next.len() as u64;
-        // The first levels count once.
+        // Every worker searches the first levels, so only worker 0 reports their counts.
         let is_copy = self.is_common && self.index != 0;
         let all = peers.gather(&Status {
             table_bytes: self.visited.bytes(),
             interruption: interruption.get().copied(),
             ..if is_copy { Status::default() } else { self.status.clone() }
         });
-        // Workers with fewer states win those that several have reached, which evens out the processes.
+        // A state that several workers claim goes to the one with the fewest states, which balances the load.
         self.precedence.sort_by_key(|&worker| all[worker].waiting + all[worker].next);
         let total = all.into_iter().fold(Status::default(), Status::plus);
         let mut depth = self.report.counts.depth;
-        // After a finding it is chance whether the others completed their level, so it does not count.
+        // After a finding, whether the other workers completed the level depends on timing, so the depth does
+        // not advance.
         if total.waiting == 0 && total.next > 0 && (total.found.is_none() || self.is_common) {
             depth += 1;
             self.begin_level(peers);
@@ -271,8 +274,8 @@ impl<'a, S: Space> Worker<'a, S> {
         if self.is_common && self.next.len() >= COMMON_MAX.min(SHARE_MIN * self.workers) {
             self.is_common = false;
             self.space.set_counting(true);
-            // Processes take turns, since they cannot steal from each other. Threads can, and get one
-            // stretch each, so that their caches overlap less.
+            // Processes get alternating blocks, since they cannot steal from each other. Threads can steal,
+            // so each gets one contiguous range, and their caches overlap less.
             let (states, threads) = (self.next.len(), self.shared.frontier.threads());
             let process = |place: usize| place / BLOCK % (self.workers / threads);
             let mut holders =
@@ -287,7 +290,8 @@ impl<'a, S: Space> Worker<'a, S> {
         peers.gather(&());
     }
 
-    /// The fingerprints from the finding back to an initial state, asked of their owners one by one.
+    /// The fingerprints from the state that was found back to an initial state. Each parent is requested from
+    /// the worker that owns the fingerprint.
     pub fn trace(&self, peers: &mut Peers<'_>) -> Vec<u64> {
         let Some(found) = &self.report.found else { return Vec::new() };
         let (mut path, mut parent) = (vec![found.fingerprint], found.parent);

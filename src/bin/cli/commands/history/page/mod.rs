@@ -1,8 +1,8 @@
-//! `history --html`: verdicts as one page that needs nothing else.
+//! `history --html`: writes the verdicts as one self-contained HTML page.
 //!
-//! A lane for each client, operations as bars, open ones fading out; points where operations take
-//! effect; what could not be ordered in red. Nothing in it comes from elsewhere, and whatever the
-//! file says is escaped.
+//! Each client has a lane with its operations as bars, which fade out if the operation never returned. Points
+//! mark where operations take effect, and operations that cannot be ordered are red. The page loads no other
+//! resources, and all text from the history file is escaped.
 
 use std::fmt::Write;
 
@@ -17,12 +17,12 @@ use super::{Check, Checked, Content, HistoryArguments, text};
 use crate::embedded;
 use stdx::wording::counted;
 
-/// The most operations that cannot be ordered and still have a picture of their own.
+/// The conflicting operations get a separate diagram if there are at most this many.
 const CULPRITS_MAX: usize = 60;
-/// The most lines of an order that are written out.
+/// The maximum number of lines printed when an order of operations is listed.
 const LISTED_MAX: usize = 3_000;
 
-/// The whole page.
+/// Renders the whole HTML page.
 pub(super) fn page(
     histories: &[Checked],
     conclusion: &Conclusion,
@@ -42,7 +42,7 @@ pub(super) fn page(
     html += embedded::text("/features/history/cycle.css");
     html += "</style>\n<body>\n";
     let _ = writeln!(html, "<h1>{}</h1>", escaped(&title));
-    // A report has room for all omissions, and no `--json` to refer to.
+    // Unlike a terminal line, the page has room for all omissions, and cannot refer the reader to `--json`.
     let word = conclusion.outcome().word();
     paragraph(&mut html, conclusion, &format!("{word}: {}", conclusion.summary()));
     for omission in conclusion.omitted() {
@@ -75,7 +75,7 @@ fn paragraph(html: &mut String, conclusion: &Conclusion, text: &str) {
     let _ = writeln!(html, "<p class=\"{class}\">{}</p>", escaped(&(first.to_uppercase() + rest)));
 }
 
-/// One verdict: the sentence, the picture, the order.
+/// Writes the section for one check: the verdict, a diagram of the history, and the order of operations.
 fn section(html: &mut String, content: &Content, check: &Check, facts: &str, has_title: bool) {
     let Answered { verdict, finding, further, .. } = &check.answered;
     let (recorded, line) = (content.file.recorded(), &|line| content.line(line));
@@ -109,7 +109,7 @@ fn section(html: &mut String, content: &Content, check: &Check, facts: &str, has
         }
         Verdict::GaveUp(_) | Verdict::NotApplicable(_) => (&[], &[]),
     };
-    // One order explains all operations, or there is one for each session.
+    // Draw the order only if a single one covers all operations, and not if each session has its own.
     let order = match orders {
         [order] => &order.records[..],
         _ => &[],
@@ -118,7 +118,7 @@ fn section(html: &mut String, content: &Content, check: &Check, facts: &str, has
     let is_ordered = !order.is_empty();
     let few: Vec<usize> = culprits.iter().map(|place| *place as usize).collect();
     if (1..=CULPRITS_MAX).contains(&few.len()) && few.len() < shown.len() {
-        // The culprits fit on one screen; the whole history seldom does.
+        // The conflicting operations fit on one screen, which the whole history seldom does.
         html.push_str("<p class=\"soft\">These alone cannot be ordered:</p>\n");
         draw(html, &PictureView::of(recorded, &few, &[], culprits), is_ordered, line);
         html.push_str("<p class=\"soft\">Their position in the history:</p>\n");
@@ -147,7 +147,7 @@ fn fades(html: &mut String) {
     html.push_str("</defs></svg>\n");
 }
 
-/// A picture, with a line below it for the operation under the pointer.
+/// Writes a diagram of a history, and below it a line that describes the operation under the pointer.
 fn draw(html: &mut String, picture: &PictureView, is_ordered: bool, line: &dyn Fn(u32) -> String) {
     let describe = |bar: &DrawnBar| {
         let mut text = format!("client {}: {}", picture.lanes[bar.lane], bar.text);
@@ -188,7 +188,7 @@ fn left_out(left: &Left, drawn: usize) -> Option<String> {
     })
 }
 
-/// An order in words.
+/// Writes an order of operations as a list.
 fn listed(html: &mut String, recorded: &Recorded, order: &Order, is_broken: bool) {
     let count = order.records.len();
     let operations = counted(count, "operation");

@@ -1,4 +1,4 @@
-// Begins at what is wrong, and says what the operation under the pointer or finger is.
+// Scrolls each diagram to its first conflicting operation, and describes the operation under the pointer or finger.
 for (const picture of document.querySelectorAll(".picture")) {
   const lanes = picture.querySelector(".lanes").offsetWidth;
   const said = picture.nextElementSibling;
