@@ -18,7 +18,8 @@ export function readArguments(words, options, usage) {
   try {
     return parseArgs({ args: words, allowPositionals: true, options });
   } catch (error) {
-    // Node goes on with advice about positional arguments, which does not apply.
+    // Only the first sentence is shown, because Node's message continues with advice about positional arguments, which
+    // does not apply.
     return fail(`${/** @type {Error} */ (error).message.split(". ")[0]}\n\n${usage}`);
   }
 }

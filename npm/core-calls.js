@@ -1,11 +1,14 @@
-// The calls that core.d.ts declares. All other exports of the glue are internal.
+// The functions that core.d.ts declares. All other exports of wasm-bindgen's generated JavaScript are internal.
 
 import * as glue from "../pkg/consensus_playground.js";
 import { SHAPES, shaped } from "./core-results.js";
 
 /** @import { Shape } from "./core-results.js" */
 
-/** The names that `load` has for parts of the core. @type {Record<string, string | undefined>} */
+/**
+ * Maps each lazily loaded part of the core to the name by which `load` fetches it.
+ * @type {Record<string, string | undefined>}
+ */
 const FEATURES = { explore: "search", judge: "history" };
 
 /** @param {string} code @param {string} argument as it is written in a call of `load` */
@@ -36,7 +39,7 @@ function declaredError(error) {
 }
 
 /**
- * Calls the glue, and gives its result or its error the declared form.
+ * Calls the WebAssembly core, and converts its result or error to the form that core.d.ts declares.
  * @template T
  * @param {() => T} ask
  * @param {true | Shape} [shape]

@@ -4,5 +4,5 @@ import "../pkg/node.js";
 
 export * from "./core-calls.js";
 
-/** Nothing is left to load, so a script for browsers runs unchanged. */
+/** Does nothing, because Node loads everything on import. It exists so that a script for browsers runs unchanged. */
 export async function load() {}

@@ -1,6 +1,9 @@
 // The fields of results that core.d.ts declares. The core's own views have more, and change with the page.
 
-/** Each field is taken as it is, or by a shape of its own. @typedef {{[field: string]: true | Shape}} Shape */
+/**
+ * Says which fields of a result to keep: `true` keeps a field as it is, and a nested shape filters it in turn.
+ * @typedef {{[field: string]: true | Shape}} Shape
+ */
 
 /** @param {string} names separated by spaces @param {Shape} [nested] @returns {Shape} */
 const fields = (names, nested) => ({ ...Object.fromEntries(names.split(" ").map((name) => [name, true])), ...nested });

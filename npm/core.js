@@ -10,7 +10,10 @@ export * from "./core-calls.js";
 /** @type {Map<string, Promise<unknown>>} */
 const loading = new Map();
 
-/** Does some work once, or again after it has failed. @param {string} key @param {() => Promise<unknown>} work */
+/**
+ * Runs `work` once per key and caches the result. After a failure, the next call runs it again.
+ * @param {string} key @param {() => Promise<unknown>} work
+ */
 function once(key, work) {
   const done = loading.get(key) ?? work();
   loading.set(key, done);
@@ -43,7 +46,10 @@ const loadCore = () =>
 
 const loadHistory = () => install(new URL("../pkg/part_judge.wasm", import.meta.url), glue.judgeLoaded);
 
-/** A search checks the consistency model that a protocol declares. */
+/**
+ * Loads the search code, and also the history checker, because a search checks the consistency model that a protocol
+ * declares.
+ */
 const loadSearch = () => Promise.all([install(new URL("../pkg/part_explore.wasm", import.meta.url)), loadHistory()]);
 
 async function loadPythonModels() {
@@ -66,12 +72,20 @@ async function loadProtocol(id) {
   glue.protocolLoaded(id);
 }
 
-/** The core reports an empty archive as missing. @param {string} name */
+/**
+ * Gives the core an archive of the runs that short links refer to. An unknown name gets an empty archive, which the
+ * core reports as missing.
+ * @param {string} name
+ */
 async function loadArchive(name) {
   glue.addFrozen(name, Object.hasOwn(FROZEN, name) ? await (await fetched(FROZEN[name]())).json() : []);
 }
 
-/** Reads and shortens the link, without a replay, until the core lacks nothing for it. @param {string} link */
+/**
+ * Loads everything that a link needs. It parses and shortens the link, without replaying it, and fetches whatever the
+ * core reports as missing until both succeed.
+ * @param {string} link
+ */
 async function loadLink(link) {
   await loadCore();
   for (;;) {

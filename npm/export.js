@@ -21,7 +21,10 @@ An earlier export in DIR is updated. Files that you added or edited are never ch
 const MANIFEST = "consensus-playground-export.json";
 const PAGES = ["index.html", "compare.html", "consistency.html", "programs.html", "embed/index.html"];
 const FOLDERS = ["pkg", "scenarios", "q"];
-/** Files for Node and bundlers; and Markdown, which a site generator would take for pages. */
+/**
+ * Matches the files that are not exported: those for Node and bundlers, and Markdown, which a site generator would take
+ * for pages.
+ */
 const UNHOSTED =
   /^pkg\/(npm\/|render\/|part_render|[^/]*\.(js|html)$|(checksum|sources)\.txt$|package\.json$)|\.(ts|md)$/;
 /** No name begins with a dot, so such a path stays inside its folder. */
@@ -41,7 +44,7 @@ export async function run(words) {
     if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() === false)
       fail(`${folder} is a file; expected a folder`);
     const files = hostedFiles();
-    // A conflict is refused before the long wait.
+    // Checks for conflicting files now, before the slow drawing of the posters.
     plan(folder, files);
     const runs = builtInRuns();
     console.error(`Drawing the posters of ${runs.length} built-in runs…`);
@@ -89,7 +92,8 @@ function update(folder, files) {
   const { earlier, wanted, changed, isOurs } = plan(folder, files);
   // A user's file that equals ours, such as a licence, stays the user's.
   const owned = [...wanted].filter(([path]) => changed.has(path) || isOurs(path));
-  // After an interruption each file has its old or its new content.
+  // While files are replaced, the manifest lists both their old and new hashes, because an interruption can leave
+  // either content.
   const during = new Map(earlier);
   for (const [path, hash] of owned) during.set(path, [hash, ...(earlier.get(path) ?? [])]);
   writeManifest(folder, during);
@@ -137,7 +141,7 @@ function readManifest(folder) {
     const entries = Object.entries(JSON.parse(readFileSync(join(folder, MANIFEST), "utf8")).sha256);
     if (entries.every(([path, hashes]) => PLAIN_PATH.test(path) && hashes.every(isHash))) return new Map(entries);
   } catch {
-    // No export wrote this file.
+    // The manifest is malformed, so no export wrote it. It is refused below.
   }
   return refuse(folder, [MANIFEST]);
 }

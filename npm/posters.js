@@ -1,4 +1,5 @@
-// The posters that `export` and `cargo xtask dist` add to a site. Drawing them takes all processors.
+// Draws the posters (still pictures shown while a run loads) that `export` and `cargo xtask dist` add to a site. The
+// drawing is spread over worker threads.
 
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
@@ -7,9 +8,12 @@ import { Worker, isMainThread, parentPort, workerData } from "node:worker_thread
 
 const PKG = new URL("../pkg/", import.meta.url);
 const FOLDER = "posters/";
-/** Each thread compiles the core and the layouts anew. */
+/** Limits the number of worker threads, because each must compile the core and the layouts anew. */
 const THREADS = { most: 8, runsEach: 40 };
-/** The scripts that look for posters, and the field of their build that says where (xtask/hashed-names.mjs). */
+/**
+ * The scripts that look for posters. `withPosters` fills in the `posters` field of their build information
+ * (xtask/hashed-names.mjs).
+ */
 export const POSTER_SCRIPTS = ["page/first", "embed/first", "embed/frame", "embed/auto", "embed/element"].map(
   (name) => `pkg/${name}.js`,
 );
@@ -21,7 +25,10 @@ export const withPosters = (script) => script.replace('"posters":""', `"posters"
 export const builtInRuns = () =>
   JSON.parse(readFileSync(new URL("scenarios.json", PKG), "utf8")).map((/** @type {{id: string}} */ { id }) => id);
 
-/** The files by their paths beside pkg/. @param {string[]} ids @returns {Promise<[string, Buffer][]>} */
+/**
+ * Draws the posters of these runs, and returns the files with their paths relative to the parent of pkg/.
+ * @param {string[]} ids @returns {Promise<[string, Buffer][]>}
+ */
 export async function postersOf(ids) {
   const count = Math.min(THREADS.most, availableParallelism(), Math.ceil(ids.length / THREADS.runsEach));
   const shares = Array.from({ length: count }, (_, thread) => ids.filter((_id, index) => index % count === thread));

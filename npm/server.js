@@ -62,7 +62,10 @@ function listen(port) {
   });
 }
 
-/** Null if the site has no such file. @param {string} path */
+/**
+ * Reads a file of the site. Returns null if there is no such file.
+ * @param {string} path
+ */
 async function read(path) {
   const isServed = SERVED.test(path) && !isCrateFile(path.slice(1));
   return isServed ? readFile(new URL(`.${path}`, ROOT)).catch(() => null) : null;
@@ -75,7 +78,7 @@ async function answer({ method, url = "/", headers }, response) {
   const [requested] = url.split("?");
   const path = requested.replace(/\/$/, "/index.html");
   const content = await read(path);
-  // The relative links of a folder's page need the slash.
+  // A folder's address is redirected to end in a slash, because the relative links in its page need that.
   if (!content && (await read(`${path}/index.html`)))
     return response.writeHead(302, { ...HEADERS, location: `${path}/${url.slice(path.length)}` }).end();
   if (!content) return response.writeHead(404, HEADERS).end("There is no such file.\n");

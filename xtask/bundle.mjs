@@ -19,13 +19,17 @@ const [gluePath, out, what = "page", site = ""] = process.argv.slice(2);
 const isEmbed = what === "embed";
 const npm = what === "npm" ? forBundlers(dirname(gluePath), site) : null;
 const isPage = what === "page";
-/** The scripts of a frame, and the way to the root, as its first script has them. */
+/**
+ * Literals in www/embed/first.js that `nameAhead` rewrites: the scripts that a frame prefetches, and the relative path
+ * to the root.
+ */
 const AHEAD = ["frame.js", "player.js"],
   UP = "../";
 
 const replace = replacing({
   ...glue(gluePath),
-  // As seen from pkg/page/ and pkg/embed/. In a site these lie in the folder of their version (xtask/src/dist/).
+  // These addresses are relative to pkg/page/ and pkg/embed/. In a published site, those lie in the folder of their
+  // version (xtask/src/dist/).
   "www/lib/root.js": () => `const beside = new URL("./", import.meta.url);
     export const assetAddress = (path) => new URL($build.nameOf(path.split("/").pop()), beside);
     export const ROOT = new URL("../../", beside);
@@ -64,7 +68,7 @@ const ENTRIES = {
     styles: ["www/embed/frame.css"],
   },
   npm: { scripts: embedded("element", "auto", "loader"), workers: [], styles: [] },
-  // It has no core: its runs come from elsewhere.
+  // This page needs no simulator core, because its runs come from external programs.
   programs: {
     scripts: ["www/programs.js"],
     workers: ["www/pages/programs/traces-worker.js"],
@@ -86,7 +90,8 @@ const bundle = (...more) =>
     plugins: [...(isPage ? [beside, replace] : [replace]), ...more],
   });
 const scripts = await bundle(keepingStageWhole((await bundle()).metafile.inputs));
-// Whole in itself, so that what the page shares does not fall into more pieces for its sake.
+// Each worker is bundled on its own, so that code that it shares with the page does not split the page into more
+// chunks.
 const workers = await build({
   ...shared,
   entryPoints: ENTRIES.workers,
@@ -104,8 +109,9 @@ const styles = await build({ ...shared, entryPoints: ENTRIES.styles, entryNames:
 
 const files = new Map([scripts, workers, libraries, styles].flatMap(licensed));
 const { outputs } = scripts.metafile;
-// A page's script whose code has gone into a chunk, since it is what others stand on, is but an import of
-// it: the chunk takes its place. Not so where others import it by the names that it exports.
+// If other scripts depend on a page's entry script, its code moves into a chunk and the entry only imports that chunk,
+// so the chunk replaces it. The embed and npm bundles are exempt, because others import their entries by exported
+// names.
 for (const [path, { entryPoint }] of isEmbed || npm ? [] : Object.entries(outputs)) {
   const holder = Object.values(outputs).find((other) => !other.entryPoint && entryPoint in other.inputs);
   if (!ENTRIES.scripts.includes(entryPoint) || !holder) continue;
@@ -113,7 +119,7 @@ for (const [path, { entryPoint }] of isEmbed || npm ? [] : Object.entries(output
   delete outputs[path];
   files.delete(basename(path));
 }
-// A user's bundler divides the npm package anew.
+// The npm package is skipped, because a user's bundler splits it into chunks again.
 if (!npm) importInParallel(files, outputs);
 const names = newNames(outputs);
 if (isEmbed) nameAhead();
@@ -134,8 +140,8 @@ mkdirSync(out, { recursive: true });
 for (const [name, text] of [...hashed, ...(npm?.files ?? [])]) writeFileSync(join(out, name), text);
 
 /**
- * Lazy scripts are said to depend on all that comes with the stage on every page that has one. Else the first load
- * would fall into a file for each set of users: more requests, which pack worse.
+ * An esbuild plugin that makes lazy scripts import all the modules common to every page with a stage. Otherwise the
+ * first load would be split into one chunk per set of importers, which means more requests and worse compression.
  */
 function keepingStageWhole(inputs) {
   const reached = (path, seen = new Set()) => {
@@ -155,7 +161,8 @@ function keepingStageWhole(inputs) {
     .map(({ path }) => join(root, path));
   lazy.push(join(root, "www/run/narrator.js"));
   lazy.push(join(root, "www/embed/code.js"), join(root, "www/stage/input/inbox-buttons.js"));
-  // The main page always has its stage, so this holds for each of its lazy scripts that uses any of that code.
+  // The main page always loads the stage, so each of its lazy scripts that uses any of the common code can import all
+  // of it.
   const usesCommon = (path) => [...reached(path)].some((other) => common.includes(other));
   for (const { kind, path } of isPage ? Object.values(inputs).flatMap((input) => input.imports) : [])
     if (kind === "dynamic-import" && usesCommon(path)) lazy.push(join(root, path));
@@ -169,7 +176,10 @@ function keepingStageWhole(inputs) {
   };
 }
 
-/** A frame fetches ahead all that its scripts are made of, in its bundle as in the sources; the root is farther. */
+/**
+ * Rewrites the frame's first script to prefetch all chunks of its scripts, and adjusts its path to the root, which is
+ * one level farther away in the bundle.
+ */
 function nameAhead() {
   const of = (name) => Object.keys(outputs).find((path) => outputs[path].entryPoint === posix.join("www/embed", name));
   const chunksOf = (name) => [...needs(outputs, of(name))].map((path) => basename(path));
@@ -182,13 +192,14 @@ function nameAhead() {
 }
 
 /**
- * Names that stay when the content changes: a chunk is called by those that need it, all others by
- * their source. What every script needs has a short name: each of them says it.
+ * Gives the output files names that do not change with their content. An entry is named after its source, and a chunk
+ * after the entries that import it. The chunk that all scripts import gets a short name, because each of them contains
+ * that name.
  */
 function newNames(outputs) {
   const entries = Object.entries(outputs).filter(([, { entryPoint }]) => entryPoint);
   const source = (path) => basename(outputs[path].entryPoint, ".js");
-  // Words stand on nothing.
+  // Entries that import nothing, such as the tables of translated texts, do not count.
   const standing = entries.filter(([entry]) => needs(outputs, entry).size > 1);
   const names = new Map();
   for (const [path, { entryPoint }] of Object.entries(outputs)) {

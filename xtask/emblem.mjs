@@ -1,6 +1,6 @@
-// Reduces a step of a run to an emblem for the gallery. An emblem is a miniature of the step's scene. Rows and lanes
-// are a tangle at that size, so they have layouts of their own, chosen by the content of the figure and never by
-// protocol.
+// Reduces a step of a run to an emblem, the thumbnail on a gallery tile. An emblem is a miniature of the step's scene.
+// Figures in rows or lanes are unreadable at that size, so they have their own layouts, chosen by the content of the
+// figure and never by protocol.
 
 import { frameOf } from "../www/core/frame.js";
 import { CLIENT_BASE } from "../www/core/types.js";
@@ -45,7 +45,10 @@ const pastOf = (diagram) => ({
   bars: diagram.bars.filter(({ step, kind }) => step <= diagram.now && kind !== "fault"),
 });
 
-/** The content of an SVG element. @param {{scenario: string, at?: number}} step */
+/**
+ * Draws the emblem of a scenario at a step, and returns the content of an SVG element.
+ * @param {{scenario: string, at?: number}} step
+ */
 export function emblem({ scenario, at }) {
   const playground = openPlayground(scenario);
   goToMoment(playground, at);

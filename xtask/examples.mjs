@@ -1,7 +1,7 @@
-// Builds examples/ with the generators of documentation that they are for: `node xtask/examples.mjs HOME
-// PACKAGE`. They are installed into HOME first: the tools that examples/ pins, by pip and npm; what is there
-// already is used again. PACKAGE is the folder of the npm package, which is checked by those who know its pitfalls,
-// packed, and installed into an application. HOME/examples/ holds the result.
+// Builds examples/ with the documentation generators that they demonstrate: `node xtask/examples.mjs HOME PACKAGE`. The
+// tools that examples/ pins are first installed into HOME with pip and npm; an existing installation is reused. PACKAGE
+// is the folder of the npm package, which is checked by package linters, packed, and installed into an application.
+// HOME/examples/ holds the result.
 
 import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -17,7 +17,7 @@ const sources = join(root, "examples"),
   copies = join(home, "examples");
 mkdirSync(home, { recursive: true });
 
-/** Runs a program; what it prints is shown where it fails. */
+/** Runs a program, and shows its output only if it fails. */
 function run(what, program, values, { folder = home, env = {}, tries = 1 } = {}) {
   const began = performance.now();
   try {
@@ -35,7 +35,10 @@ function run(what, program, values, { folder = home, env = {}, tries = 1 } = {})
   console.log(`${what}: ${((performance.now() - began) / 1000).toFixed(1)} s`);
 }
 
-/** Installs something where what names its versions has changed since. */
+/**
+ * Calls `make` to install a tool, unless `names`, the text that pins its versions, is unchanged since the last
+ * installation.
+ */
 function install(what, names, make) {
   const stamp = join(home, `${what}.stamp`);
   if (existsSync(stamp) && readFileSync(stamp, "utf8") === names) return;
@@ -63,7 +66,8 @@ install("npm", readFileSync(join(sources, "package-lock.json"), "utf8"), () => {
   for (const name of ["package.json", "package-lock.json"]) cpSync(join(sources, name), join(home, name));
   run("VitePress, Vite and reveal.js by npm", "npm", ["ci", "--no-audit", "--no-fund"], DOWNLOAD);
 });
-// Its thousand packages have a lock file of their own, so that other users of examples/package.json do without them.
+// Docusaurus needs about a thousand packages. It has its own lock file, so that other users of examples/package.json
+// need not install them.
 const docusaurus = join(home, "docusaurus");
 install("docusaurus", readFileSync(join(sources, "docusaurus/package-lock.json"), "utf8"), () => {
   for (const name of ["package.json", "package-lock.json"])

@@ -11,7 +11,7 @@ import { LISTS, root } from "./replace.mjs";
 
 const LAZY_IMPORT = /\bimport\("\.\/([\w.-]+)\.js"\)/g;
 const STATIC_IMPORT = /\b(from|import)"\.\/([\w.-]+\.js)"/g;
-/** Entries that other people's pages load. */
+/** The entry scripts that third-party pages load. */
 const GUESTS = new Set(["auto.js", "element.js"]);
 const DIGITS = { name: 8, build: 16 };
 
@@ -19,7 +19,8 @@ const DIGITS = { name: 8, build: 16 };
 const hashOf = (value, digits) => createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, digits);
 
 /**
- * What a bundle fetches from outside its folder: the name that the core's modules import, and the texts.
+ * Describes what a bundle fetches from outside its folder: the build name that the core's WebAssembly modules import,
+ * and the text files.
  * @param {string} gluePath beside the package's other files
  */
 export function surroundings(gluePath) {
@@ -31,7 +32,7 @@ export function surroundings(gluePath) {
       .sort();
   const built = [...LISTS, ...textsIn(pkg, "course"), ...textsIn(pkg, "words")];
   built.push("programs/traces.js", "THIRD-PARTY-LICENSES.txt");
-  // The index has a checksum of every model.
+  // The index contains a checksum of every Python model, so it stands for all of them.
   built.push("subjects/index.json");
   const read = (/** @type {string} */ folder) => (/** @type {string} */ path) => [
     path,
@@ -71,7 +72,8 @@ export function withHashedNames(files, { entries, assets, holder, isLiteral }, {
   /** @type {(name: string) => string} */
   const finalName = (name) => {
     if (entries.includes(name)) return name;
-    // The hash alone tells shared chunks apart, unless the table has to find them.
+    // The hash is enough to distinguish shared chunks, so their names are shortened, unless a lazy import looks them up
+    // by name.
     const plain = lazy.has(name.slice(0, -".js".length)) ? name : name.replace(/^shared-.*/, "shared.js");
     return plain.replace(/\w+$/, `${hashFor(name)}.$&`);
   };
@@ -95,7 +97,7 @@ export function withHashedNames(files, { entries, assets, holder, isLiteral }, {
   /** @param {string} name */
   function entryText(name) {
     if (reachesHolder(name)) return linked(name, announcement(identity, table, GUESTS.has(name)));
-    // A script without imports may name files, to fetch them ahead.
+    // A script without imports may contain file names for prefetching, which must be renamed too.
     const text = textOf(name).replace(/"([\w.-]+\.js)"/g, (all, other) =>
       files.has(other) ? `"${finalName(other)}"` : all,
     );
@@ -107,7 +109,10 @@ export function withHashedNames(files, { entries, assets, holder, isLiteral }, {
   return result;
 }
 
-/** Chunks run before their entry has filled in the table, so an import waits for a microtask. */
+/**
+ * The code that defines `$build`. Chunks run before their entry has filled in its table of files, so a lazy import
+ * first waits for a microtask.
+ */
 const HOLDER =
   "export const $build={load:n=>Promise.resolve().then(()=>$build.import(n)).catch(e=>$build.explain(e))};";
 
@@ -117,7 +122,8 @@ const tableOfHashes = (hashes) =>
   'import:n=>import("./"+$build.nameOf(n+".js"))';
 
 /**
- * The beginning of an entry. If a page loads the entries of two builds that share the holder, the first one counts.
+ * The statement at the start of an entry that fills in `$build`. If a page loads the entries of two builds that share
+ * the chunk defining `$build`, the first one wins.
  * @param {object} identity
  * @param {string} table
  * @param {boolean} isGuest
@@ -127,7 +133,10 @@ function announcement(identity, table, isGuest) {
   return `$build.id||Object.assign($build,{${fields}});`;
 }
 
-/** A library's licence stays first. @param {string} prologue @param {string} text */
+/**
+ * Prepends code to a script, but after a library's licence comment, which must stay first.
+ * @param {string} prologue @param {string} text
+ */
 const withPrologue = (prologue, text) => text.replace(/^(\/\*![^]*?\*\/\n)?/, (licence) => licence + prologue);
 
 /** @param {string} message @returns {never} */

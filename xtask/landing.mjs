@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { escapeText } from "../www/drawing/backends/svg.js";
 import { root } from "./replace.mjs";
 
-/** The stage without its row of moves, on a laptop and on a phone. */
+/** The size of the stage without the row of buttons for moves, on a laptop and on a phone. */
 const SIZES = { wide: { width: 1280, height: 505 }, narrow: { width: 390, height: 496 } };
 const GENERATED = /(<div id="poster">\n)[^]*?(?= *<div class="poster-bar">)/;
 

@@ -1,4 +1,4 @@
-// The files that a playground without files carries inside: compressed, in letters.
+// The files that a self-contained build of the playground embeds, compressed with gzip and encoded as base64.
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,7 +8,7 @@ import { LISTS, root } from "./replace.mjs";
 /** The licences of all dependencies. */
 export const LICENCES = "pkg/THIRD-PARTY-LICENSES.txt";
 
-/** Every file of a folder whose name ends so, by its path. */
+/** The sorted paths of all files below a folder whose names end in `end`. */
 const files = (folder, end) =>
   readdirSync(join(root, folder), { recursive: true })
     .map((name) => `${folder}/${name.replaceAll("\\", "/")}`)
@@ -23,13 +23,13 @@ export function scenarioTexts() {
 /** The paths of the files that short links need. */
 export const frozenRuns = () => files("scenarios/frozen", ".json");
 
-/** The paths of what the core says in other languages. */
+/** The paths of the translation tables for the core's messages. */
 export const wordTables = () => files("pkg/words/zh", ".json");
 
 /** Everything that www/single-file/files.js can be asked for. @param {(path: string) => boolean} [isWanted] */
 export function packedFiles(isWanted = () => true) {
-  // The page of people's own programs and `render` are not among them, and the built-in node module is inside its
-  // protocol's code.
+  // The modules of the page for external programs and of `render` are left out. So are the node modules: the built-in
+  // one is embedded in its protocol's code.
   const modules = files("pkg", ".wasm").filter((path) => !/^pkg\/(programs\/|modules\/|part_render)/.test(path));
   const packed = new Map(modules.filter(isWanted).map((path) => [path, readFileSync(join(root, path))]));
   const lists = ["pkg/words/terms.json", ...LISTS.map((name) => `pkg/${name}`)];
@@ -48,5 +48,5 @@ export function packedFiles(isWanted = () => true) {
   return packed;
 }
 
-/** A path and its file's bytes as letters. */
+/** Returns a file's path with its content compressed and encoded as base64. */
 export const lettersOf = ([path, content]) => [path, gzipSync(content, { level: 9 }).toString("base64")];

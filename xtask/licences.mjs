@@ -41,7 +41,7 @@ const { licenses } = JSON.parse(cargo("about generate --workspace --frozen --fai
 /** @type {Map<string, {id: string, text: string, credits: Set<string>}>} */
 const sections = new Map();
 for (const { id, text, used_by } of licenses.toSorted((one, other) => other.used_by.length - one.used_by.length)) {
-  // Copies of Apache-2.0 have the same terms, and take 10 KB each.
+  // Apache-2.0 is listed only once, because all its copies have the same terms and each takes 10 KB.
   const key = id === "Apache-2.0" ? id : text.replace(/\s/g, "");
   const section = sections.get(key) ?? { id, text: text.replaceAll("\r", "").trimEnd(), credits: new Set() };
   for (const { crate } of used_by) if (crate.source) section.credits.add(credit(crate));

@@ -1,12 +1,16 @@
-// What makes the element and the core fit for bundlers: they name each file that they may fetch as `new URL("…", import.meta.url)`,
-// which they follow. The addresses are relative to pkg/npm/.
+// Adapts the custom element and the core to bundlers, by naming each file that they may fetch as `new URL("…",
+// import.meta.url)`, a form that bundlers follow. The addresses are relative to pkg/npm/.
 
 import { readFileSync, readdirSync } from "node:fs";
 import { basename } from "node:path";
 import { frozenRuns, scenarioTexts, wordTables } from "./letters.mjs";
 import { linksTo } from "./replace.mjs";
 
-/** Searching, the course and answers belong to the page. The checkers stay, for `expect history`. @param {string} path */
+/**
+ * True for the files that an embedded run may need. Searching, the course and answers are only for the main page. The
+ * checkers are included, for `expect history`.
+ * @param {string} path
+ */
 export const isEmbedded = (path) => !/part_(explore|course|render)|^pkg\/(search|endings|questions)\./.test(path);
 
 /**
@@ -19,7 +23,7 @@ export function forBundlers(folder, site) {
   const modules = readdirSync(folder)
     .filter((name) => name.endsWith(".wasm") && isEmbedded(name))
     .sort();
-  // A file for each protocol: bundlers would put hundreds of small ones into the script.
+  // The files are merged into one per protocol, because bundlers would inline hundreds of small files into the script.
   /** @type {Map<string, Record<string, string>>} */
   const scenarios = new Map();
   for (const [path, text] of Object.entries(scenarioTexts())) {

@@ -24,13 +24,14 @@ delete manifest.private;
 delete manifest.devDependencies;
 if (site) manifest.homepage = site;
 if (repository) manifest.repository = { type: "git", url: `git+${repository.replace(/(\.git)?\/?$/, ".git")}` };
-// Only here: in the checkout it would also apply to www/, and esbuild would drop imports from the page.
+// `sideEffects` is set only in the published package. In the checkout it would also apply to www/, and esbuild would
+// drop imports from the page.
 manifest.sideEffects = ["**/auto.js", "**/element.js", "**/loader.js", "**/*node.js", "**/shared*.js"];
 writeFileSync(join(out, "package.json"), `${JSON.stringify(manifest, null, 2)}\n`);
 
 execFileSync(process.execPath, [join(root, "xtask/bundle.mjs"), GLUE, join(out, "pkg/npm"), "npm", site]);
 execFileSync(process.execPath, [join(root, "xtask/render-bundle.mjs"), GLUE, join(out, "pkg/render"), site]);
-// These paths stand in pages that people have written.
+// These two paths must keep working, because existing pages refer to them.
 copy("pkg/embed/loader.js", "embed/loader.js");
 writeFileSync(join(out, "embed/auto.js"), 'import "../pkg/npm/auto.js";\n');
 writeFileSync(join(out, "embed/element.js"), 'export * from "../pkg/npm/element.js";\n');

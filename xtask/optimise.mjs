@@ -23,7 +23,7 @@ for (const path of paths) {
     console.log(`Optimising ${basename(path)}`);
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { recursive: true });
-    // An interrupted write must not pass for a result.
+    // The result is written under a temporary name, so that an interrupted write is not mistaken for a cached result.
     writeFileSync(`${result}.partial`, await optimised(input));
     renameSync(`${result}.partial`, result);
   }
@@ -35,10 +35,10 @@ async function optimised(input) {
   const { default: binaryen } = await import("binaryen");
   binaryen.setOptimizeLevel(3);
   binaryen.setShrinkLevel(0);
-  // LLVM has inlined what pays. More of it is no faster, and compresses worse.
+  // Inlining is turned off: LLVM has already inlined where it helps, and more is no faster and compresses worse.
   binaryen.setOneCallerInlineMaxSize(0);
   binaryen.setFlexibleInlineMaxSize(0);
-  // The lowest addresses are the far end of the stack.
+  // The lowest addresses can be treated as unused, because they are the far end of the stack.
   binaryen.setLowMemoryUnused(true);
   binaryen.setGenerateStackIR(true);
   binaryen.setOptimizeStackIR(true);
@@ -48,7 +48,7 @@ async function optimised(input) {
   module.runPasses(["reorder-functions-by-name", "strip-target-features", "strip-producers"]);
   const output = module.emitBinary();
   module.dispose();
-  // Compiling checks the module, and names the first fault.
+  // Compiling validates the module, and reports its first error.
   await WebAssembly.compile(output);
   return output;
 }

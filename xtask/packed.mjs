@@ -1,6 +1,7 @@
-// Makes the playground one HTML file that works from a disk: `node xtask/packed.mjs OUT [SITE]`. All of it
-// lies inside, compressed: page, comparison and the figure of consistency, the core and every protocol, the scenarios, the workers. SITE
-// is the address of a playground that others can open, for its links; without it links are but their text.
+// Builds the playground as one HTML file that works from a disk: `node xtask/packed.mjs OUT [SITE]`. The file contains
+// everything, compressed: the main, comparison and consistency pages, the core and every protocol, the scenarios and
+// the workers. SITE is the address of a public playground, to which shared links point; without it a link is only its
+// text, with no address.
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,14 +11,14 @@ import { LAZY_STYLES, glue, linksTo, notice, replacing, root, shared } from "./r
 
 const [out, site = ""] = process.argv.slice(2);
 const GLUE = "pkg/consensus_playground.js";
-/** It can fetch nothing, whoever wrote what is opened in it. */
+/** The Content Security Policy. It forbids all network requests, whoever wrote the run that is opened. */
 const POLICY =
   "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval'; style-src 'unsafe-inline'; " +
   "img-src data: blob:; worker-src blob:; base-uri 'none'; form-action 'none'";
 
 const read = (path) => readFileSync(join(root, path), "utf8");
 
-/** A script or a sheet that needs no other file. */
+/** Bundles a script or style sheet into one text that needs no other file. */
 async function whole(entry, texts = {}) {
   const {
     outputFiles: [{ text }],
@@ -49,11 +50,11 @@ const script = await whole("www/single-file/main.js", {
     export const pageAddress = () => (SITE ? new URL(file, SITE).href : "");`,
 });
 
-// Nothing is fetched, so no poster has to bridge a wait.
+// The poster (the picture shown while the page loads) is removed, because nothing has to be fetched.
 const page = read("index.html").replace(/ *<div id="poster">[^]*?(?= *<\/main>)/, ""),
   comparison = read("compare.html"),
   figure = read("consistency.html");
-/** What follows the advice to start a server, which this file does not need. */
+/** Extracts a page's body, without the leading advice to start a server, which the single file does not need. */
 const body = (html) => /<\/fieldset>([^]*?)\s*(?:<noscript|<script)/.exec(html)[1];
 const className = (html) => /<body class="([^"]*)"/.exec(html)?.[1] ?? "";
 const head = /<head>([^]*?)<\/head>/
@@ -91,7 +92,10 @@ ${[...packedFiles()]
 `;
 writeFileSync(out, html);
 
-/** A text that stands in an element of that name, which nothing in it may end. */
+/**
+ * Prepares a text for inlining in the HTML element `name`. Throws if the text contains something that could end that
+ * element.
+ */
 function inside(text, name) {
   if (new RegExp(`</${name}|<!--`, "i").test(text)) throw new Error(`a ${name} holds what would end it`);
   return text.trim();

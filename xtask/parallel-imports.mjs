@@ -3,7 +3,10 @@
 
 import { basename } from "node:path";
 
-/** The sources of those scripts. Naming the chunks of all others would enlarge the first load. */
+/**
+ * Matches the sources of the lazy scripts that the first picture waits for. Listing the chunks of all other scripts too
+ * would enlarge the first load.
+ */
 const AWAITED = /^www\/(drawing\/|pages\/main\/first-gallery\.js)/;
 
 /**

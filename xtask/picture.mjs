@@ -31,7 +31,10 @@ export function openPlayground(source) {
   return core.Playground.fromLink(source);
 }
 
-/** The same, from a scenario's text. @param {string} text */
+/**
+ * Opens a playground in Node from a scenario's text.
+ * @param {string} text
+ */
 export function openText(text) {
   return core.Playground.fromText(text);
 }
@@ -39,18 +42,24 @@ export function openText(text) {
 /** The mistakes in a Python model. @param {string} source */
 export const problemsOf = (source) => core.protocolProblems(source);
 
-/** A chapter of the course, read. @param {string} text */
+/**
+ * Parses a chapter of the course.
+ * @param {string} text
+ */
 export function readChapter(text) {
   return core.courseChapter(text);
 }
 
-/** A task, read from a protocol's text. @param {string} text */
+/**
+ * Parses a task from a protocol's source code.
+ * @param {string} text
+ */
 export function readTask(text) {
   return core.assignmentOf(text);
 }
 
 /**
- * Goes to the moment that is asked for, or to the title's step.
+ * Moves the playground to `at` or, by default, to the step that the run's title describes.
  * @returns {number} the time to draw: in a moment of our choice messages have come part of their way
  */
 export function goToMoment(playground, at) {

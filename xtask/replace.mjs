@@ -72,7 +72,10 @@ export function licensed({ outputFiles, metafile }) {
   });
 }
 
-/** Each rewrite lets a bundle leave out code that the page never runs. @type {[RegExp, string][]} */
+/**
+ * Rewrites of the JavaScript that wasm-bindgen generates. Each lets a bundle leave out code that the page never runs.
+ * @type {[RegExp, string][]}
+ */
 const GLUE_REWRITES = [
   // These side effects would keep unused classes.
   [/^if \(Symbol\.dispose\).*$/gm, ""],
@@ -100,7 +103,10 @@ export const trimGlue = (written) =>
 /** The replacement for wasm-bindgen's glue. @param {string} path */
 export const glue = (path) => ({ "pkg/consensus_playground.js": () => trimGlue(readFileSync(path, "utf8")) });
 
-/** A module whose function has the text of a style sheet, for a sheet that is made by a script. */
+/**
+ * Generates a module that exports a function `name`, which returns the bundled text of the style sheet at `path`. It is
+ * for style sheets that a script creates.
+ */
 async function sheetOf(path, name) {
   const {
     outputFiles: [{ text }],
@@ -108,12 +114,15 @@ async function sheetOf(path, name) {
   return `export const ${name} = async () => ${JSON.stringify(text)};`;
 }
 
-/** The exports of www/lib/root.js for a bundle that lies on no site. @param {string} site an address, or empty */
+/**
+ * The exports of www/lib/root.js for a bundle that is not served from the playground's site.
+ * @param {string} site an address, or empty
+ */
 export const linksTo = (site) => `const site = ${JSON.stringify(site)};
   export const SITE = site ? new URL(site) : null;
   export const MANUAL = site ? site + "manual/" : null;`;
 
-/** The modules that an embedded run replaces. */
+/** The modules that are replaced in the bundle for embedded runs. */
 export const EMBEDDED = {
   "www/embed/styles.js": () => sheetOf("www/embed/styles.css", "embedStyles"),
   "www/embed/bands-styles.js": () => sheetOf("www/embed/bands-styles.css", "bandsStyles"),
@@ -128,7 +137,7 @@ export const EMBEDDED = {
  *   the path of another file, or a function that returns the text
  */
 export function replacing(replacements) {
-  // After a move the original module would be bundled without a word.
+  // Without this check, a module that was moved would silently be bundled instead of its replacement.
   const missing = Object.keys(replacements).find((path) => !existsSync(join(root, path)));
   if (missing) throw new Error(`${missing} is to be replaced in a bundle, but there is no such file`);
   const names = new Map(Object.keys(replacements).map((name) => [join(root, name), name]));

@@ -12,7 +12,9 @@ import { root } from "./replace.mjs";
 
 const [out, executablePath, ...ids] = process.argv.slice(2);
 const SIZE = { width: 1200, height: 630 };
-/** Of the drawing; its letters are read where the picture is shown small. */
+/**
+ * The size at which the scene is laid out, and its zoom, which keeps the text readable when the preview is shown small.
+ */
 const DRAWN = { width: 800, height: 420, zoom: 1.5 };
 
 const read = (path) => readFileSync(join(root, path), "utf8");
@@ -30,7 +32,10 @@ async function savePng(page, svg, path) {
   writeFileSync(path, await page.screenshot());
 }
 
-/** The pages with a picture, by their place in the site: each goes to its moment, and says when and as what to draw it. */
+/**
+ * The pages that get a preview picture, by id. Each entry has the page's path in the site, a function that opens its
+ * run, and one that moves to the step to draw and returns the drawing options.
+ */
 const pictured = new Map();
 for (const { id } of JSON.parse(read("pkg/scenarios.json"))) {
   pictured.set(id, {

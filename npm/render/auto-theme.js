@@ -4,7 +4,7 @@ import { COLOUR_NAMES } from "../../www/lib/theme.js";
 
 /** @import { Colours } from "../../www/lib/theme.js" */
 
-/** Keeps the rules off other pictures, and off a page that inlines the SVG. */
+/** A name that scopes the CSS rules, so that they affect neither other pictures nor a page that inlines the SVG. */
 const SCOPE = "cp-auto-theme";
 
 /**

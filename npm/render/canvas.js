@@ -10,7 +10,9 @@ import { CREATOR, signedPng } from "./signature.js";
 /** @import { Format } from "./formats.js" */
 
 const LIBRARY = "@napi-rs/canvas";
-/** Sharp on dense screens, like the page's own export. */
+/**
+ * Device pixels per CSS pixel in a PNG. It keeps the image sharp on high-density screens, like the page's own export.
+ */
 const PNG_SCALE = 2;
 const POINTS_PER_PIXEL = 0.75;
 
@@ -19,7 +21,8 @@ function loadLibrary() {
   const bin = dirname(process.execPath);
   const globals = [join(bin, "../lib"), ...(process.env.APPDATA ? [join(process.env.APPDATA, "npm")] : [])];
   const projects = [process.cwd(), ...globals].map((folder) => join(folder, "package.json"));
-  // Other users can write to the folders around a temporary one.
+  // When the script runs from a temporary folder, the library is not looked up from there, because other users can
+  // write to the parent folders.
   const origins = process.env.CONSENSUS_PLAYGROUND_UNPACKED ? projects : [import.meta.url, ...projects];
   let problem = "is not installed";
   for (const origin of origins) {
@@ -37,7 +40,10 @@ function loadLibrary() {
   );
 }
 
-/** Text that is filled while a dash is set would get a Type 3 font. @param {CanvasRenderingContext2D} context */
+/**
+ * Makes a context clear its line dash while it draws text. Otherwise the text would get a Type 3 font in a PDF.
+ * @param {CanvasRenderingContext2D} context
+ */
 function withPlainText(context) {
   const fillText = context.fillText.bind(context);
   context.fillText = (...values) => {

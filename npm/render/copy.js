@@ -55,7 +55,8 @@ function edited({ bytes, encoding }, edits) {
   const parts = [];
   let kept = 0;
   for (const { start, end, text } of edits) {
-    // Markup starts with ASCII. Counting back from there keeps a byte-order mark before it.
+    // An edit starts at an ASCII character. Counting back from that character's end keeps any byte-order mark before
+    // it.
     const from = offsetOf(start + 1) - asciiBytes;
     parts.push(bytes.subarray(kept, from), encoded(text, encoding));
     kept = offsetOf(end);

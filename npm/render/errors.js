@@ -15,7 +15,7 @@ const SYSTEM_ERRORS = {
 };
 
 /**
- * Does some work, and puts the place before the message of a refusal.
+ * Runs `work`, and prefixes the message of any input error with its location.
  * @template T
  * @param {string | ((line?: number | null) => string)} place a name, or the place of a line of the scenario
  * @param {() => T | Promise<T>} work

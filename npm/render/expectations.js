@@ -4,11 +4,14 @@ import { callCoreAsync } from "../../www/core/engine.js";
 
 /** @typedef {{line: number | undefined, message: string}} Unmet only a run that is given as text has lines */
 
-/** The headings of blocks (src/scenario/blocks.rs), whose bodies are no steps of the run. */
+/**
+ * The keywords that begin a block in a scenario (src/scenario/blocks.rs). The lines in such a block are not steps of
+ * the run.
+ */
 const HEADINGS = ["move", "challenge", "setback", "start", "job", "table", "design", "circumstance"];
 
 /**
- * The expectations that a run does not meet, in the words of `check`. This moves the run.
+ * The expectations that a run does not meet, worded as by the `check` command. This moves the playground's cursor.
  * @param {import("../../www/core/types.js").Playground} playground
  * @param {string} text of the scenario; empty for a link or a name
  * @returns {Promise<Unmet[]>}

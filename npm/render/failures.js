@@ -1,10 +1,13 @@
-// Names the functions of `show(…)` that fail. A picture would only lack their parts.
+// Reports the functions named in `show(…)` that fail. Without this, a picture would silently lack what they compute.
 
 import { callCoreAsync } from "../../www/core/engine.js";
 
-/** The core examines at most so many steps in one call, which is as far as a figure looks back. */
+/** The maximum number of steps that the core examines in one call, which is also how far back a figure looks. */
 const WINDOW = 96;
-/** Of a longer run, only the steps that lead to the drawn one are examined as well. */
+/**
+ * The number of steps examined from the start of a run. Beyond it, only the last `WINDOW` steps up to the drawn one are
+ * examined.
+ */
 const STEPS_MAX = 20 * WINDOW;
 
 /**

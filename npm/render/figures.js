@@ -74,7 +74,7 @@ async function openRun({ kind, value }, { at, isOpening, table, ...look }) {
     await page.openSource({ source: { kind, id: value, text: value, link: value.replace(/^[^#]*#/, "") }, at: null });
   const recorded = page.run.playground.cursor().length;
   if (at) await page.playback.goTo(at, true);
-  // Only now, so that the messages above are in the command's language.
+  // The figure's language is set only now, so that errors from the calls above are in the command's language.
   await page.useLanguage(look.language);
   const { playground, isBuiltIn } = page.run;
   const { isTable, isCell } = page.run.frame.figure;

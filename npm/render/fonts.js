@@ -14,7 +14,10 @@ const PROBE_PX = 24;
 const NAMED_CHARACTERS_MAX = 8;
 const LATIN = "DejaVu Sans (on Debian and Ubuntu: fonts-dejavu-core)";
 const CHINESE = "Noto Sans CJK SC (on Debian and Ubuntu: fonts-noto-cjk)";
-/** The first that matches is advised. @type {[RegExp, string][]} */
+/**
+ * The font to recommend for a missing character: the first entry whose pattern matches it.
+ * @type {[RegExp, string][]}
+ */
 const ADVICE = [
   [/\p{Script=Han}/u, CHINESE],
   [/\p{Emoji_Presentation}/u, "Noto Color Emoji (on Debian and Ubuntu: fonts-noto-color-emoji)"],
@@ -44,7 +47,7 @@ export class Fonts {
       this.#context.font = `${weight} ${size}px ${this.family}`;
       return this.#context.measureText(text).width;
     });
-    // Scenes leave out texts without a width, so `check` would find nothing.
+    // Without any font, all text has zero width and is left out of scenes, so `check` would not notice the problem.
     if (this.measurer.width("a", { size: PROBE_PX }) === 0)
       throw missingFont("no font is installed", `${LATIN}, and for Chinese ${CHINESE}`);
   }

@@ -1,8 +1,8 @@
-// The browser's globals that the state of a page reads. Nothing here plays, so no animation frame ever comes.
+// Stubs of the browser globals that the page's code reads. Nothing is played here, so animation frames never fire.
 
 for (const [name, value] of Object.entries({
   window: globalThis,
-  // A comparison imports its menus, which stay closed.
+  // The comparison view imports its menus, which need these methods although they are never opened.
   document: { addEventListener() {}, createTreeWalker() {} },
   location: { search: "" },
   navigator: { languages: [] },

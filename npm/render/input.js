@@ -1,4 +1,4 @@
-// Reads what the user names. The core decides what it is.
+// Reads the file or built-in run that the user names as input. The core detects which kind of input it is.
 
 import { createReadStream, existsSync, statSync } from "node:fs";
 import { fileKind, renderFile, renderName } from "../../pkg/consensus_playground.js";
@@ -58,7 +58,8 @@ async function readText(name, bytes, chosen) {
 async function readName(name) {
   if ((await scenarioText(name)) !== null) return { subject: { kind: "built-in", value: name, options: [] } };
   const scenarios = await scenarioList();
-  // Most protocols do nothing until a client asks.
+  // A protocol's name selects its first built-in scenario, because most protocols do nothing until a client sends a
+  // request.
   const first = scenarios.find(({ subject }) => subject === name);
   if (first) return { subject: { kind: "built-in", value: first.id, options: [] } };
   const known = scenarios.map(({ id }) => id).join("\n");

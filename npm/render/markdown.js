@@ -79,7 +79,8 @@ export async function convertMarkdown(original, settings) {
       edits.push(...(keepsHtml ? withPoster(run, image, attributes, context) : [asImage(run, image)]));
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      // Its module, for one, may exist only on the published site.
+      // A run that already has the author's poster is left unchanged, so this is only a warning. Its module, for
+      // example, may exist only on the published site.
       if (isKept) warn(`${error.message}; this run is not checked`);
       else faults.push(error.message);
       isBad ||= !isKept;
@@ -99,7 +100,8 @@ async function drawPoster({ subject, isElement }, settings, encoder) {
   const { site, attributes = {}, width = WIDTH.picture, narrowWidth, animate } = settings;
   const own = ownAttributes(subject);
   const { autoplay, poster } = readAttributes((name) => own[name] ?? null);
-  // An `at` would skip a part of what plays, or leave the step of the author's own poster.
+  // In these cases the run is drawn at its opening step and no `at` attribute is added, because one would skip part of
+  // the autoplay or move away from the step of the author's own poster.
   const isOpening = settings.isOpening || (isElement && (autoplay || poster !== null || "at" in own));
   const options = { attributes, isDocument: true, isOpening, width, animate };
   const { contents, alt, address, step, unmet } = await draw(subject, options, encoder);
@@ -114,7 +116,10 @@ async function drawPoster({ subject, isElement }, settings, encoder) {
   };
 }
 
-/** Frameworks write `:at` or `[at]` for a computed value. @param {DocumentRun["subject"]} subject */
+/**
+ * An element's attributes by their plain names, since frameworks write `:at` or `[at]` for a computed value.
+ * @param {DocumentRun["subject"]} subject
+ */
 const ownAttributes = ({ options }) =>
   Object.fromEntries(options.map(([name, value]) => [name.replaceAll(/^.*[:[]|]$/g, ""), value]));
 

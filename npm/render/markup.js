@@ -31,7 +31,10 @@ const BLOCK_NAMES = `address article aside base basefont blockquote body caption
 const BLOCK_TAG = new RegExp(`^</?(${BLOCK_NAMES.replaceAll(/\s+/g, "|")})([\\s>/]|$)`, "i");
 const LONE_TAG = /^<\/?[a-z](?:"[^"]*"|'[^']*'|[^>"'])*>\s*$/i;
 
-/** Unlike backslashes, entities mean the same in every dialect, and in templates and formulas. */
+/**
+ * Escapes a character as an HTML entity. Unlike backslash escapes, entities mean the same in every Markdown dialect,
+ * and in templates and formulas.
+ */
 export const entity = (/** @type {string} */ character) => `&#${character.codePointAt(0)};`;
 
 /** @param {Record<string, string | undefined>} attributes */
@@ -43,7 +46,10 @@ const attributeList = (attributes) =>
     )
     .join("");
 
-/** Unlike base64, this compresses as well as the SVG itself. @param {string} svg */
+/**
+ * Encodes an SVG as a text data URL. Unlike base64, this compresses as well as the SVG itself.
+ * @param {string} svg
+ */
 export const dataUrl = (svg) =>
   `data:image/svg+xml,${svg
     .trim()
@@ -82,7 +88,8 @@ export function asElement({ start, end, isElement, isBlock, padding, subject }, 
 export function withPoster(run, poster, attributes, context) {
   if (run.isElement) return fillElement(run, poster, attributes, context);
   const { start, end, isBlock, isHtml, padding, subject } = run;
-  // The padding makes a paragraph of a fence, even right below a tag.
+  // The replacement of a fenced block is padded so that it becomes a Markdown paragraph even directly below a tag. So
+  // only a run written as HTML can be inside an HTML block.
   const isInHtml = isHtml && isInHtmlBlock(context);
   let text = imageOf(poster, isInHtml);
   if (isBlock) {
@@ -92,7 +99,10 @@ export function withPoster(run, poster, attributes, context) {
   return [{ start, end, text: isInHtml ? text : padding.join(text) }];
 }
 
-/** Leaves the author's attributes and content as they are. @type {typeof withPoster} */
+/**
+ * Inserts a poster and further attributes into an existing element, keeping the author's attributes and content.
+ * @type {typeof withPoster}
+ */
 function fillElement({ start, posterAt, end }, poster, attributes, context) {
   const { original, before } = context;
   const [tag, rest] = [original.slice(start, posterAt), original.slice(posterAt, end)];
@@ -138,7 +148,11 @@ function isInHtmlBlock({ before, isMdx }) {
   return texts.some((text) => BLOCK_TAG.test(text)) || texts.slice(0, -1).some((text) => LONE_TAG.test(text));
 }
 
-/** A host's bundler follows only a Markdown image. @param {Poster} poster @param {boolean} isInHtml */
+/**
+ * The markup for a poster. Markdown is preferred to HTML where possible, because a site's bundler follows only Markdown
+ * images.
+ * @param {Poster} poster @param {boolean} isInHtml
+ */
 const imageOf = (poster, isInHtml) => (isInHtml || poster.narrow ? htmlImage(poster) : markdownImage(poster));
 
 /** @param {string} alt */

@@ -124,7 +124,7 @@ export function readLook(attributes, prefix = "") {
   );
   const wrong = diagnostics.find(({ name }) => LOOK.includes(name));
   if (wrong) throw unexpected(prefix + wrong.name, Object(expectations)[wrong.expected], wrong.found);
-  // An element follows the reader by default, and a picture only on request.
+  // An element follows the reader's light or dark theme by default, but a picture is light unless a theme is given.
   return { at, view, table, language, theme: attributes.theme?.trim() ? theme : "light", height: height ?? undefined };
 }
 

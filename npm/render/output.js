@@ -11,7 +11,10 @@ import { isSigned, isUneditedCopy } from "./signature.js";
 
 /** @typedef {{path: string, content: string | Buffer, isDocument?: boolean}} OutputFile */
 
-/** `talk-01.png` beside `talk.png`. @param {string} path @param {string | number} number @param {string} extension */
+/**
+ * The path of a numbered output file, such as `talk-01.png` for `talk.png`.
+ * @param {string} path @param {string | number} number @param {string} extension
+ */
 export const numbered = (path, number, extension) => `${path.slice(0, -extname(path).length)}-${number}.${extension}`;
 
 /**
@@ -42,7 +45,10 @@ export async function writeAll(files, inputs, encoding) {
   }
 }
 
-/** Equal for all names of a file. @param {string} path */
+/**
+ * A key that is equal for all paths that name the same file.
+ * @param {string} path
+ */
 function identity(path) {
   if (path !== "-" && !fs.existsSync(path)) return path;
   const { dev, ino } = path === "-" ? fs.fstatSync(0, { bigint: true }) : fs.statSync(path, { bigint: true });
@@ -59,7 +65,10 @@ function followed(path) {
   return isLink ? followed(resolve(folder, fs.readlinkSync(path))) : join(folder, basename(path));
 }
 
-/** Why an existing file must not be replaced. @param {string} target @param {OutputFile} file @param {string} [chosen] */
+/**
+ * The reason why the file at `target` must not be replaced, or null if it may be written.
+ * @param {string} target @param {OutputFile} file @param {string} [chosen]
+ */
 async function conflict(target, { isDocument }, chosen) {
   if (!fs.existsSync(target)) return null;
   if (!fs.statSync(target).isFile()) return "is a folder or a device";

@@ -1,4 +1,5 @@
-// The posters of built-in runs: the stage as the live run first draws it (www/lib/poster-file.js).
+// Draws the posters of built-in runs: still pictures of the stage as the live run first draws it
+// (www/lib/poster-file.js).
 
 import { CSS_COLOURS, escapeText, svgContent } from "../../www/drawing/backends/svg.js";
 import { estimatedText } from "../../www/drawing/font-metrics.js";
@@ -23,11 +24,15 @@ import { startCore } from "./markdown.js";
  */
 
 const LANGUAGES = /** @type {const} */ (["en", "zh"]);
-/** The first rule of the palette, for a poster in a page that does not have it. */
+/**
+ * The colour variables from the first rule of the palette's style sheet, for a poster in a page that lacks that style
+ * sheet.
+ */
 const COLOURS = [...palette.split("}")[0].matchAll(/--\w+: ?var\(.*\);/g)].join("").replaceAll(" ", "");
 
 /**
- * The step at which a run opens, and for the page also the step of its title, to which documents link.
+ * Draws a run's posters at the step at which it opens. For the main page it also draws the step that the run's title
+ * describes, to which documents link.
  * @param {string} id
  * @param {Record<string, {width: number, height: number}>} sizes
  * @returns {Promise<Poster[]>}

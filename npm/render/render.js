@@ -26,7 +26,8 @@ export async function run(words) {
     for (const path of await render(words)) console.log(printable(path));
   } catch (error) {
     if (error instanceof InputError) fail(printable(error.message), error instanceof FailedCheck ? 1 : 2);
-    // Node.js would print the bundle's whole line with an uncaught error.
+    // The error is caught here because Node.js prints the source line of an uncaught error, and the bundle's lines are
+    // very long.
     console.error("error: `render` had an internal error:", error);
     process.exit(101);
   }
@@ -56,7 +57,8 @@ async function filesOf(options) {
     throw new InputError("--view applies to one run, not to a comparison");
   const format = formatOf(options);
   const { contents, unmet } = await located(name, () => draw(found.subject, options, format));
-  // A picture of a failing run may be just what is wanted, as for a bug report.
+  // Unmet expectations are only warnings, because a picture of a failing run may be just what is wanted, as for a bug
+  // report.
   for (const { line, message } of unmet) warn(`${line ? `${name}:${line}` : name}: ${message}`);
   if (!options.slides || options.format === "pdf") return [{ path: output, content: contents[0] }];
   const digits = Math.max(2, String(contents.length).length);

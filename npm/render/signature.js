@@ -24,9 +24,13 @@ export function isSigned(file) {
 
 const HASH_DIGITS = 12;
 
-/** An unused link definition: unlike an HTML comment, it is valid in MDX too. @param {string} text */
+/**
+ * The signature line for a Markdown text. It is an unused link definition, which, unlike an HTML comment, is valid in
+ * MDX too.
+ * @param {string} text
+ */
 function markOf(text) {
-  // Git and editors change line ends.
+  // Carriage returns are left out of the hash, because git and editors change line ends.
   const hash = createHash("sha256").update(text.replaceAll("\r", "").trim()).digest("hex");
   return `[render-${hash.slice(0, HASH_DIGITS)}]: # "Written by consensus-playground render. Edit the source file."`;
 }

@@ -9,10 +9,14 @@ import { InputError } from "./errors.js";
 
 /** @import { Figure, Style } from "./figures.js" */
 
-/** Nothing waits for a slice. */
+/** How long the search runs between pauses. This can be long, because there is no user interface to keep responsive. */
 const SLICE_MS = 500;
 
-/** The caller ends the source. @param {import("../../www/embed/embedded.js").Embedded} page with the open run */
+/**
+ * Searches the table of designs of the open run, and returns the `TableSource` with its view. The caller must end that
+ * source.
+ * @param {import("../../www/embed/embedded.js").Embedded} page with the open run
+ */
 export async function searchTable(page) {
   const source = new TableSource(localSearcher, SLICE_MS, () => {});
   await source.start(await callCoreAsync(() => page.run.playground.text()));

@@ -16,10 +16,13 @@ import { LANGUAGES, WORDS } from "./words.mjs";
  * @typedef {Map<string, string>} Files by their paths below the pages' folder
  */
 
-/** Inside a card of the page's column, on a laptop and on a phone. */
+/** The width of a figure inside a card in the page's column, on a laptop and on a phone. */
 const WIDTHS = { wide: 960, narrow: 356 };
 
-/** Searches take seconds, and several answers show the same table. @type {Map<string, ReturnType<typeof answerTable>>} */
+/**
+ * A cache of the searched tables, because a search takes seconds and several answers show the same table.
+ * @type {Map<string, ReturnType<typeof answerTable>>}
+ */
 const searched = new Map();
 
 /**
@@ -53,7 +56,8 @@ const wordsIn = (svg) =>
     .replaceAll(/\s+/g, " ");
 
 /**
- * An SVG that shows the drawing which suits its width: a media query in an image measures the image.
+ * Combines a wide and a narrow drawing into one SVG that shows whichever suits its width. This works because a media
+ * query inside an image measures the image.
  * @param {string} wide
  * @param {string} narrow
  */

@@ -10,13 +10,19 @@ import { LANGUAGES } from "./words.mjs";
 /** @import { Answer } from "./read.mjs" @import { Language } from "./words.mjs" */
 
 const QUESTIONS_PER_TOPIC = 3;
-/** A subject's tile stands for its page of the manual. The other pages are for contributors. */
+/**
+ * Matches the manual's pages that the search leaves out: a subject's page, for which its gallery tile already stands,
+ * and the pages for contributors.
+ */
 const UNSEARCHED = /^(protocols\/|internals\/|\.\.\/|README|building|releasing)/;
 
 /** @template T @param {(language: Language) => T} make */
 const inBoth = (make) => Object.fromEntries(LANGUAGES.map((language) => [language, make(language)]));
 
-/** The bold beginning as a sentence of its own. @param {import("./parse.mjs").Statement} statement */
+/**
+ * The bold opening of a statement, punctuated as a complete sentence.
+ * @param {import("./parse.mjs").Statement} statement
+ */
 const leadOf = ({ lead }) => lead.text.replace(/[,:;]$/, ".").replace(/[，：；]$/, "。");
 
 /** @param {string} path */
@@ -83,7 +89,8 @@ function manualPages() {
 }
 
 /**
- * A run that several answers show gets the card of the one whose first figure it is, or else of the earliest.
+ * The closing card of each run that an answer shows. If several answers show a run, the card is that of the answer in
+ * which the run's figure comes first, and among those of the earliest answer.
  * @param {Answer[]} answers
  * @returns {import("../../www/features/ending/ending.js").Point[]}
  */
@@ -112,6 +119,9 @@ function endingsOf(answers) {
   });
 }
 
-/** The decisive steps of runs that no answer shows, where the step of the title is not the point. */
+/**
+ * Reads from points.json the decisive step of runs that no answer shows, for those where it differs from the step that
+ * the title describes.
+ */
 const declaredPoints = () =>
   Object.entries(JSON.parse(readFileSync(join(FOLDER, "points.json"), "utf8"))).map(([run, at]) => ({ run, at }));

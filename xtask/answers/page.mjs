@@ -12,7 +12,7 @@ import { WORDS } from "./words.mjs";
  */
 
 const NAME = "Consensus Playground";
-/** The same width as in www/pages/answer/page.css. */
+/** The media query for phones. Its width must equal that in www/pages/answer/page.css. */
 const PHONE = "(max-width: 620px)";
 const SIGNS = { good: "✓", bad: "✗", mixed: "?" };
 
@@ -72,7 +72,7 @@ export function answerPage(answer, language, drawn, all) {
       figure.kind === "table"
         ? tableOf(figure, drawn[place], language, examplePlace < place ? "above" : "below")
         : stillOf(figure, drawn[place], language, place);
-    // The first figure follows the answer directly.
+    // The heading of the first figure is hidden, unless it is a table, so that the figure follows the answer directly.
     const heading = `<h2${place === 0 && figure.kind !== "table" ? ' class="unseen"' : ""}>${escapeText(figure.heading)}</h2>`;
     return `${heading}\n${body}`;
   });
@@ -105,7 +105,10 @@ ${items(text.phrasings)}
   return page(answer.id, language, { title: text.question, about: text.answer.text, main });
 }
 
-/** Leaves a name such as `etcd` as it is. @param {string} html */
+/**
+ * Capitalises the first word, but leaves a name such as `etcd` as it is.
+ * @param {string} html
+ */
 const capitalised = (html) => html.replace(/^(?!etcd)[a-z](?=[a-z]*[ ,])/, (letter) => letter.toUpperCase());
 
 /** @param {Answer} answer @param {Language} language */
@@ -113,7 +116,8 @@ const linkTo = (answer, language) =>
   `<a href="${fileName(answer.id, language, "html")}">${escapeText(answer[language].question)}</a>`;
 
 /**
- * Without scripts, Play opens the run in the playground.
+ * The HTML of a figure as a still picture with its caption. Without JavaScript, its Play link opens the run in the
+ * playground.
  * @param {Figure} figure @param {Still} still @param {Language} language @param {number} place
  */
 function stillOf({ kind, id, at, view, address, caption }, { path, wide, narrow, description }, language, place) {
@@ -127,7 +131,10 @@ function stillOf({ kind, id, at, view, address, caption }, { path, wide, narrow,
 </figure>`;
 }
 
-/** A narrow cell must not break “≤ 1 request” next to its number. @param {string} text */
+/**
+ * Puts no-break spaces after numbers and “≤”, so that a narrow cell does not wrap “≤ 1 request” next to its number.
+ * @param {string} text
+ */
 const keepingNumbers = (text) => text.replaceAll(/(?<=≤|\d) /g, "\u00a0");
 
 /** @param {Figure} figure @param {Table} table @param {Language} language @param {"above" | "below"} side on which its runs play */

@@ -28,7 +28,10 @@ import { LISTS, WORDS } from "./words.mjs";
  */
 
 const SENTENCES_MAX = 3;
-/** In characters, for English and Chinese. Longer texts do not fit the closing card or the first screen. */
+/**
+ * The maximum lengths of an answer's texts, in characters, for English and Chinese. Longer texts do not fit the closing
+ * card or the first screen.
+ */
 const LENGTH_MAX = {
   question: { en: 75, zh: 36 },
   lead: { en: 95, zh: 42 },

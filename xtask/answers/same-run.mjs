@@ -3,7 +3,10 @@
 /** Lines that change no step of a run. */
 const COMMENTARY = /^((title|about|note)(\.zh)?|expect|budget|open-at) |^$/;
 
-/** The settings, steps and model, without the narration and the table. @param {string} text */
+/**
+ * Reduces a scenario to its settings, steps and model, without the narration and the table.
+ * @param {string} text
+ */
 function essenceOf(text) {
   const [scenario, model = ""] = text.split(/^program\b/m);
   const [run] = scenario.split(/^table\b/m);

@@ -1,4 +1,5 @@
-// The emblem of a figure with bands: the stored values, and the message that begins the last wrong one.
+// The gallery thumbnail for a space-time figure that shows stored values as bands: those values, and the message that
+// caused the last wrong one.
 
 import { bandStyle } from "../../www/drawing/layouts/space-time/value-bands.js";
 import { LAYER } from "../../www/drawing/scene.js";
@@ -14,7 +15,7 @@ export function bands(emblem) {
   if (all.length === 0) return false;
   const wrong = all.findLast(({ tone }) => tone === "failure");
   const cause = messages.find(({ to, ended }) => to === wrong?.node && ended === wrong.step);
-  // A lane whose value never changes says nothing at this size.
+  // Lanes whose value never changes are left out, because they add nothing to a thumbnail.
   const shown = all.filter((bar) => all.some((other) => other !== bar && other.node === bar.node) || bar === wrong);
   const chart = chartOf(emblem, [...shown.map(({ node }) => node), ...(cause ? [cause.from] : [])]);
   const endOf = (/** @type {{until: number}} */ { until }) => Math.min(until, now + 1);

@@ -1,4 +1,4 @@
-// Emblems of one node that addresses all others.
+// Gallery thumbnails in which one node, the hub, sends to all others.
 
 import { centreOf, inflate, rectAround } from "../../www/drawing/geometry.js";
 import { ellipsePositions } from "../../www/drawing/layouts/circle.js";
@@ -24,7 +24,7 @@ import {
  * @import { Variant } from "../emblem.mjs"
  */
 
-/** More rows than this are too thin for an emblem of logs alone. */
+/** The maximum number of rows in a thumbnail that shows only logs. With more, the rows would be too thin. */
 const ROWS_MAX = 4;
 
 /** The box of a hub and then of the other nodes: in a row below the hub, or in two rows around it. @param {number} others @param {Rect} area */

@@ -15,7 +15,10 @@ import { ARROW, BOUNDS, DASH, FAINT, NODE, OUTLINE, addNode, addSign, cellsOf, s
 const [LEFT, RIGHT] = [BOUNDS.x, BOUNDS.x + BOUNDS.w];
 const STAMP_RADIUS = 9;
 const PHASE_COLOURS = ["control", "vote", "append", "client"];
-/** More messages across phases merge into a blot. */
+/**
+ * The maximum number of messages for which all phases are drawn. With more, the arrows would be indistinguishable, so
+ * only the busiest phase is shown.
+ */
 const MESSAGES_MAX = 32;
 
 /** A chart whose `lanes` are indexed by node. @param {Emblem} emblem @param {number[]} [nodes] the nodes that get a lane */
@@ -41,7 +44,11 @@ export const addMessage = (chart, from, to, endGap = 0, stroke = "ink") =>
 /** @param {Stamp} stamp */
 const isRefusal = ({ content }) => content.kind === "refusal";
 
-/** A disc with a verdict, a number, or a clock for any longer value. @type {(chart: LaneChart, stamp: Stamp, centre: Point, radius?: number) => void} */
+/**
+ * Draws a stamp (a value marked on a lane) as a circle that holds a tick or cross, a short number, or a clock icon for
+ * any longer value.
+ * @type {(chart: LaneChart, stamp: Stamp, centre: Point, radius?: number) => void}
+ */
 function addStamp({ scene }, stamp, centre, radius = STAMP_RADIUS) {
   const [sign, isTentative] = [signOf(stamp), stamp.tone === "tentative"];
   scene.group({ layer: LAYER.marks }, () => {
@@ -59,7 +66,11 @@ function addStamp({ scene }, stamp, centre, radius = STAMP_RADIUS) {
   });
 }
 
-/** A band for each phase. Of a long run, the busiest phase stands between the first and the last values. @type {Variant} */
+/**
+ * Draws a thumbnail with a band for each protocol phase. For a long run it shows only the phase with the most messages,
+ * between the first and the last values.
+ * @type {Variant}
+ */
 export function phases(emblem) {
   const { figure, past } = emblem;
   if (!past.phases) return false;
@@ -93,7 +104,10 @@ export function phases(emblem) {
   return true;
 }
 
-/** An event between its causal past and future. @type {Variant} */
+/**
+ * Draws a thumbnail of an event between its causal past and its causal future.
+ * @type {Variant}
+ */
 export function cone(emblem) {
   const { cone: chosen, messages, stamps: vectors } = emblem.past;
   if (!chosen) return false;
@@ -142,7 +156,11 @@ export function cut(emblem) {
   return true;
 }
 
-/** The first messages that leave a stamp, or else those that overtake each other. @type {Variant} */
+/**
+ * Draws a thumbnail of stamped messages that overtake each other or, if there are none, of the first messages whose
+ * arrival puts a stamp on a lane.
+ * @type {Variant}
+ */
 export function stamps(emblem) {
   const { past } = emblem;
   const stampAt = (node, step) => past.stamps.find((stamp) => stamp.node === node && stamp.step === step);
@@ -155,7 +173,8 @@ export function stamps(emblem) {
     emblem,
     shown.flatMap(({ from, to }) => [from, to]),
   );
-  // A message that is sent on the arrival of another gets a position of its own.
+  // Sends are offset by half a step, so that a message sent on the arrival of another gets its own position on the
+  // axis.
   const axis = axisOf(
     shown.flatMap(({ sent, ended }) => [sent + 0.5, ended]),
     LEFT + STAMP_RADIUS,
@@ -216,7 +235,7 @@ function addBar({ scene, past }, chart, { node, step, until, kind, tone, colour 
     if (verdict) scene.icon("clock", { ...centre, x: centre.x - 4 }, span.thickness, { lineWidth: 2 });
   });
   if (verdict) addStamp(chart, verdict, chart.point(span.to, span.v));
-  // A round goes to the node whose answer ends the round, and a lock goes to its holder.
+  // A round is connected to the node whose reply ends the round, and a lock to the node that holds it.
   const answer = kind === "round" && past.messages.find(({ to, ended }) => to === node && ended === until);
   const grant = isHeld && past.messages.find(({ from, sent }) => from === node && sent === step);
   const v = chart.lanes[answer?.from ?? grant?.to];

@@ -29,13 +29,20 @@ import {
  * @typedef {(point: Point) => Point} Projection
  */
 
-/** A symbol covers about this much of its card, so the rest of a large card is cropped. */
+/**
+ * The largest area of a node's card that counts when cropping. The symbol that replaces the card covers about this
+ * much, so the rest of a large card is cropped.
+ */
 const CARD_MAX = { w: 220, h: 110 };
-/** More arrows between nodes are a tangle. */
+/** The maximum number of arrows between nodes in a thumbnail. More would be unreadable. */
 const ARROWS_MAX = 4;
 const ARROW_LENGTH_MIN = 12;
 
-/** The roles that are kept, each with the changes to its shapes. `diameter` makes a disc. @type {Record<string, (shape: Shape) => object | false>} */
+/**
+ * The roles of the scene's groups that a thumbnail keeps, each with a function that restyles its shapes. Setting
+ * `diameter` turns a shape into a circle.
+ * @type {Record<string, (shape: Shape) => object | false>}
+ */
 const STYLES = {
   group: () => ({ fillOpacity: 0.3 }),
   site: () => ({ radius: 4 }),
@@ -89,7 +96,10 @@ export function miniature(emblem) {
   return true;
 }
 
-/** Adds the figure's steps or a lock as a badge, and returns false without either. @param {Emblem} emblem */
+/**
+ * Adds a badge that shows the figure's protocol steps or a lock. Returns false if the figure has neither.
+ * @param {Emblem} emblem
+ */
 function addBadge({ scene, figure }) {
   const track = partOf(figure, "track");
   const cells = figure.tiles.map(cellsOf).find((own) => own.some(({ state }) => state === "locked"));
@@ -146,7 +156,10 @@ function addArrows({ scene, stage, figure, tiles, clients }, symbols) {
   }
 }
 
-/** An arrow from each node to the next, in place of the journeys. @param {Emblem} emblem @param {Rect[]} boxes */
+/**
+ * Draws an arrow from each node of a ring to the next, instead of the paths of the actual messages.
+ * @param {Emblem} emblem @param {Rect[]} boxes
+ */
 function addRingArrows({ scene }, boxes) {
   boxes.forEach((to, node) => {
     const from = boxes.at(node - 1);

@@ -41,7 +41,11 @@ export function counters({ scene, figure: { tiles } }) {
   return true;
 }
 
-/** Entries with neither an index nor a predecessor have no order, and lie in a tray. @type {Variant} */
+/**
+ * Draws each node's set as a tray of entries. This applies to entries with neither an index nor a predecessor, which
+ * have no order.
+ * @type {Variant}
+ */
 export function sets({ scene, figure }) {
   if (partOf(figure, "arcs") || figure.tiles.some((tile) => partOf(tile, "log")?.name)) return false;
   const [trays] = grid(withoutTop(inflate(BOUNDS, 2, 0), 24), 1, figure.tiles.length, 8);

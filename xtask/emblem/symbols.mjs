@@ -39,7 +39,11 @@ export function grid(area, rows, columns, gap, maxHeight = Infinity) {
 
 const SIGN_FONT = { size: 12, weight: 700 };
 
-/** A text no wider than two digits, or else nothing. Words would be too small. @param {{text: string}} cell */
+/**
+ * A cell's text if it is no wider than two digits, and otherwise an empty string. Whole words would be too small to
+ * read.
+ * @param {{text: string}} cell
+ */
 export const signOf = ({ text }) =>
   estimatedText.width(text, SIGN_FONT) <= estimatedText.width("00", SIGN_FONT) ? text : "";
 
@@ -56,7 +60,10 @@ function addCrossedBox(scene, box, radius = OUTLINE.radius) {
   scene.icon("cross", centreOf(box), Math.min(box.w, box.h), { stroke: "bad", lineWidth: 2 });
 }
 
-/** Without an entry, the box is an empty slot. @type {(scene: SceneBuilder, entry: Entry | undefined, box: Rect, radius?: number) => void} */
+/**
+ * Draws a log entry in a box, or an empty slot if there is no entry.
+ * @type {(scene: SceneBuilder, entry: Entry | undefined, box: Rect, radius?: number) => void}
+ */
 export function addEntry(scene, entry, box, radius = 2.5) {
   if (!entry || entry.state === "missing") return scene.rect(box, { ...FAINT, radius, fill: "panel", dash: DASH });
   if (["gone", "bad", "conflict"].includes(entry.state)) return addCrossedBox(scene, box, radius);

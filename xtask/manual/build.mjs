@@ -27,7 +27,7 @@ import { SUMMARY, chapters, placeOf, withLinks } from "./links.mjs";
 import { mdbook } from "./mdbook.mjs";
 
 const CHECKSUM = "checksum.txt";
-/** The width of mdBook's column, and of that on a phone. */
+/** The width of a poster: that of mdBook's text column on a wide screen and on a phone. */
 const POSTER = { width: 750, narrowWidth: 350 };
 
 const [out, siteRoot, flag] = process.argv.slice(2);
@@ -35,7 +35,10 @@ const pages = chapters();
 const book = mkdtempSync(join(tmpdir(), "playground-manual-"));
 process.once("exit", () => rmSync(book, { recursive: true, force: true }));
 
-/** Reports a fault and goes on, so that one build names them all. @param {string} message */
+/**
+ * Reports an error and continues, so that one build reports all errors.
+ * @param {string} message
+ */
 function complain(message) {
   console.error(message);
   process.exitCode = 1;
@@ -118,20 +121,22 @@ for (const page of pages) {
   );
 }
 
-// mdBook empties its destination, and no Cargo command works while pkg/manual/ lacks its manifest.
+// The book is built in a separate folder, because mdBook empties its destination, and no Cargo command works while
+// pkg/manual/ lacks its manifest.
 const built = join(book, "built");
 const { status, stderr } = spawnSync(mdbook(), ["build", book, "--dest-dir", built], {
   encoding: "utf8",
   env: { ...process.env, MDBOOK_LOG: "warn" },
 });
-// A warning is a fault too: an unclosed tag, for one, hides text.
+// Warnings count as errors, because an unclosed tag, for example, hides text.
 if (status !== 0 || stderr) complain(`mdBook: ${stderr}`);
 if (status === 0) {
   mkdirSync(out, { recursive: true });
   for (const name of readdirSync(out).filter(isGenerated)) rmSync(join(out, name), { recursive: true });
   cpSync(built, out, { recursive: true });
   rmSync(built, { recursive: true });
-  // A book has one language, and browsers choose the glyphs of Chinese by this attribute.
+  // mdBook gives all pages one language. Chinese pages need their own `lang` attribute, because browsers choose Chinese
+  // glyphs by it.
   for (const page of pages.filter(isChinese))
     replaceIn(join(out, placeOf(page).replace(/md$/, "html")), "<main>", '<main lang="zh-Hans">');
   appendFileSync(join(out, "searchindex.js"), readFileSync(chineseSearch));

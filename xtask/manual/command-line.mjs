@@ -8,7 +8,8 @@ const PAGE = "docs/command-line.md";
 function help(...command) {
   const binary = process.env.PLAYGROUND_BINARY;
   if (!binary) throw new Error("PLAYGROUND_BINARY is not set; expected the path of consensus-playground");
-  // Neither the file's name nor the terminal's settings may show in the text.
+  // The program's name and environment are fixed, so that the help text depends on neither the binary's file name nor
+  // the terminal's settings.
   return execFileSync(binary, [...command, "--help"], { argv0: "consensus-playground", env: {}, encoding: "utf8" });
 }
 

@@ -13,7 +13,8 @@ export function mdbook() {
   const runs = () => spawnSync(program, ["--version"]).status === 0;
   if (runs()) return program;
   rmSync(folder, { recursive: true, force: true });
-  // conda-forge's build saves minutes of compiling, but nobody has to have micromamba.
+  // conda-forge's build is tried first, because it saves minutes of compiling. It is optional, since micromamba may not
+  // be installed.
   const channel = ["--override-channels", "--channel", "conda-forge"];
   const create = ["create", "--yes", "--prefix", folder, ...channel, `mdbook=${VERSION}`];
   const { error, stderr } = spawnSync("micromamba", create, { encoding: "utf8" });
@@ -22,7 +23,7 @@ export function mdbook() {
   const options = ["--locked", "--debug", "--no-default-features", "--features", "search", "--root", folder];
   execFileSync("cargo", ["install", "mdbook", "--version", VERSION, ...options], {
     stdio: "inherit",
-    // Nobody debugs it, and without that it is built in half the time.
+    // Without debug information, which nobody needs here, mdBook builds in half the time.
     env: { ...process.env, CARGO_PROFILE_DEV_DEBUG: "0" },
   });
   return program;

@@ -1,4 +1,4 @@
-// The protocols of the gallery, and for each of their rules the run that it prevents.
+// The protocols of the gallery, and for each of their rules a run that shows the failure which the rule prevents.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setFlagsFromString } from "node:v8";
@@ -67,7 +67,8 @@ export function protocols() {
 const figureHeading = (rule) => `### Without \`${rule.id}\``;
 
 /**
- * A figure on the protocol's page, or else the built-in scenario that fails with the fewest other rules off.
+ * Finds a run that shows the failure which a rule prevents: a figure on the protocol's page, or else the built-in
+ * scenario that fails with the fewest other rules switched off.
  * @param {Protocol} protocol @param {Rule} rule @returns {PreventedRun}
  */
 export function preventedRun({ id, page, isExample, descriptor, scenarios }, rule) {

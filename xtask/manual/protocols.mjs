@@ -8,7 +8,7 @@ import { preventedRun, protocols } from "./protocol-runs.mjs";
 /** @typedef {import("./protocol-runs.mjs").Protocol} Protocol */
 /** @typedef {import("../answers/read.mjs").Answer} Answer */
 
-/** Invariants that say nothing about one example. Their overview names them. */
+/** The invariants that every Python model has. They are listed on the overview page instead of on each model's page. */
 const OF_ALL_SOURCE_CODE = ["assertions", "no-failure"];
 
 const ISOLATION = "docs/protocols/sql-isolation.md";
@@ -20,7 +20,10 @@ export const escaped = (text) => text.replace(/[\\|*<[\]]/g, "\\$&");
 export const table = (head, rows) =>
   [head, head.map(() => "---"), ...rows].map((row) => `| ${row.join(" | ")} |`).join("\n");
 
-/** A rule or an invariant. @param {{id: string, text: string, source: string}} statement */
+/**
+ * Formats a rule or an invariant as Markdown, with its id, text and source.
+ * @param {{id: string, text: string, source: string}} statement
+ */
 const stated = ({ id, text, source }) => `\`${id}\`: ${escaped(text)}${source && ` (${escaped(source)})`}`;
 
 /** A link from a protocol's page. @param {Protocol} protocol @param {string} text @param {string} target from the root */
@@ -40,14 +43,15 @@ function questions(protocol, answers) {
 
 /** @param {Protocol} protocol */
 function guarantees({ descriptor: { guarantee, invariants }, source }) {
-  // The descriptor's sentences for source code and modules are worded for the Rules panel, which shows anybody's code.
+  // For Python models and modules, the descriptor words its guarantee for the Rules panel, which shows arbitrary code.
+  // Those disclaimers are removed here.
   const sentence = guarantee
     .replace(/, (says its source code|claims the module)\.$/, ".")
     .replace(/^It guarantees nothing to clients.*/, "");
   const own = invariants.filter(({ id }) => !OF_ALL_SOURCE_CODE.includes(id));
   const list = own.map((invariant) => `- ${stated(invariant)}`).join("\n");
   const blocks = ["## Guarantees", escaped(sentence), list && "The playground checks after every step:", list];
-  // A descriptor lacks the liveness properties.
+  // The descriptor does not list the liveness properties, so they are read from the source code.
   const liveness = [...source.matchAll(/^def eventually_.*\n +"""(.*)"""/gm)].map(([, text]) => `- ${escaped(text)}`);
   if (liveness.length > 0) blocks.push("Once the faults end, this must become true:", liveness.join("\n"));
   return blocks.filter(Boolean);
@@ -94,7 +98,8 @@ function pageOf(protocol, answers, text) {
   const handwritten = withGenerated(protocol.page, marker, "", text);
   const blocks = [...questions(protocol, answers), ...guarantees(protocol), ...rules(protocol), ...settings(protocol)];
   blocks.push(...moreRuns(protocol, handwritten + blocks.join()));
-  // A part has a section of its own, under a handwritten heading.
+  // A further model of a subject is described in a section under a handwritten heading, so its headings move down one
+  // level.
   const nested = protocol.isPart ? blocks.map((block) => block.replace(/^## /, "### ")) : blocks;
   return withGenerated(protocol.page, marker, nested.join("\n\n"), text);
 }

@@ -4,7 +4,10 @@ import { join } from "node:path";
 import { root } from "../replace.mjs";
 import { subjectPage } from "./links.mjs";
 
-/** The decoder drops a byte order mark. @param {string} path from the root */
+/**
+ * Reads a JSON file. `TextDecoder` is used because it drops a byte order mark.
+ * @param {string} path from the root
+ */
 export const readJson = (path) => JSON.parse(new TextDecoder().decode(readFileSync(join(root, path))));
 
 /** @type {import("../../www/core/search-terms.js").Terms} */

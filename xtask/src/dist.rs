@@ -15,7 +15,7 @@ use crate::project::Project;
 use crate::subjects::Subjects;
 use crate::{manual, npm, scenarios, setup};
 
-/// The folder where nobody names another.
+/// The default output folder.
 pub const FOLDER: &str = "dist";
 
 /// The pages, in the checkout and in the site.
@@ -31,7 +31,7 @@ mod version;
 
 use page::{Kind, Page};
 
-/// Paths below the folder, with `/` between names, and what is in the files.
+/// The files of the site: each path, relative to its folder and separated by `/`, with the file's content.
 type Files = BTreeMap<String, Vec<u8>>;
 
 /// The files that programs read, and no page fetches.
@@ -50,7 +50,7 @@ const SINGLE: &str = "consensus-playground.html";
 pub struct Site(String);
 
 impl Site {
-    /// Reads an address that somebody wrote.
+    /// Parses and checks a site address given by the user.
     pub fn read(text: &str) -> Result<Site> {
         let rest = text.strip_prefix("https://").or_else(|| text.strip_prefix("http://"));
         let is_plain = |c: char| c.is_ascii_alphanumeric() || "-._~/:%".contains(c);
@@ -66,11 +66,12 @@ impl Site {
 /// The site's address in the tests, and in the examples' sources.
 pub const TEST_ADDRESS: &str = "https://playground.example/";
 
-/// The scenarios, lessons and answers that get a poster and a picture for their pages: these, or all.
+/// The ids of the scenarios, lessons and answers that get a poster and a preview picture; `None` for all.
 type Pictured<'a> = Option<&'a [&'a str]>;
 
-/// Writes the site to a folder that is empty, or holds an earlier one. `site` is where it will stand: there
-/// lead links of the single file, and pictures of scenarios are said to be.
+/// Writes the site to a folder that is empty or holds an earlier build of it. `site` is the address at which
+/// it will be published, which is used for the links of the single HTML file and for the addresses of the
+/// preview pictures.
 pub fn write(project: &Project, out: &Path, site: Option<&Site>) -> Result<()> {
     write_from(project, &project.root.join("pkg"), out, site, None)
 }
@@ -82,7 +83,8 @@ pub fn test_folder(project: &Project) -> PathBuf {
 
 /// Writes the site that the tests open, from the package in `pkg`.
 pub fn write_for_tests(project: &Project, pkg: &Path) -> Result<()> {
-    // All pictures would take as long as the tests. The examples of tests/docs/ need their posters.
+    // Only a few pictures are drawn, because drawing all would take as long as the tests. The examples of
+    // tests/docs/ need their posters.
     let pictured = [
         "raft/figure-8",
         "raft/who-leads",
@@ -138,7 +140,8 @@ fn make(
         for path in files_below(project, &folder)? {
             let below = Path::new(name).join(path.strip_prefix(&folder)?);
             let below = below.to_string_lossy().replace('\\', "/");
-            // Types, node modules and what programs import, no page fetches. The site has its own manual.
+            // Type declarations, node modules and the files that only programs import are left out, because
+            // no page fetches them. So is pkg/manual/, because the site has its own manual.
             let is_for_others = below.ends_with(".d.ts")
                 || FOR_PROGRAMS.contains(&below.as_str())
                 || below.starts_with("pkg/manual/")
@@ -228,7 +231,8 @@ fn posters(project: &Project, pkg: &Path, pictured: Pictured<'_>) -> Result<File
     files_below(project, folder)?.into_iter().map(read).collect()
 }
 
-/// Draws the scenarios, lessons and answers; the folder with what was drawn, if anything could be.
+/// Draws the preview pictures of scenarios, lessons and answers. Returns their folder, or `None` if none
+/// could be drawn.
 fn pictures(project: &Project, pictured: Pictured<'_>) -> Result<Option<PathBuf>> {
     let Some(chromium) = setup::chromium_if_there(project)? else {
         println!("No Chromium found: the link previews have no pictures.");
@@ -246,7 +250,7 @@ fn pictures(project: &Project, pictured: Pictured<'_>) -> Result<Option<PathBuf>
 fn single(project: &Project, site: Option<&Site>) -> Result<Vec<u8>> {
     setup::npm_packages(project)?;
     let shell = &project.shell;
-    // Nothing else need have been built before.
+    // The folder may not exist yet, because this can be the first thing that is built.
     shell.create_dir(project.target.join("xtask"))?;
     let out = project.target.join("xtask").join(SINGLE);
     let site = address(site);

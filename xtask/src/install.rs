@@ -11,7 +11,7 @@ use crate::{npm, setup};
 
 const SCENARIO: &str = "raft/figure-8";
 
-/// Fails where what is installed does not run.
+/// Installs the project with Cargo and with npm, and fails if either installation does not run.
 pub fn check(project: &Project) -> Result<()> {
     let url = snapshot(project)?;
     by_npm(project, &url)?;
@@ -35,7 +35,8 @@ fn by_cargo(project: &Project, url: &str) -> Result<()> {
     shell.create_dir(&home)?;
     let _there = shell.push_dir(&home);
 
-    // In a shared target folder, Cargo takes an earlier build of our crates for that of this snapshot.
+    // This build gets its own target folder. In a shared one, Cargo would mistake an earlier build of our
+    // crates for that of this snapshot.
     cmd!(shell, "cargo install --git {url} --locked --debug --root {home}")
         .env("CARGO_TARGET_DIR", home.join("target"))
         .run()?;
@@ -48,8 +49,8 @@ fn by_cargo(project: &Project, url: &str) -> Result<()> {
     Ok(())
 }
 
-/// The address of a repository with what git would add here now: a checkout without its history will do, and
-/// changes count before they are committed. The same files are the same commit.
+/// Commits the working tree, without ignored files, to a separate repository, and returns its URL. So the
+/// checkout needs no history, and uncommitted changes are included. The same files give the same commit.
 fn snapshot(project: &Project) -> Result<String> {
     let shell = &project.shell;
     let repository = project.target.join("xtask/snapshot.git");

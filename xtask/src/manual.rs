@@ -15,13 +15,14 @@ pub const FOLDER: &str = "manual/";
 pub fn update(project: &Project) -> Result<()> {
     let shell = &project.shell;
     setup::npm_packages(project)?;
-    // The reference of the command line is made of its help.
+    // The command-line reference is generated from the binary's `--help`.
     native::build_binary(project)?;
     let generate = cmd!(shell, "node xtask/manual/generate.mjs");
     generate.env("PLAYGROUND_BINARY", project.binary("debug")).quiet().run()?;
     let out = project.root.join("pkg").join(FOLDER);
     let build = || cmd!(shell, "node xtask/manual/build.mjs {out} ../../").quiet();
-    // Building needs mdBook, which can take minutes to install.
+    // The book is rebuilt only if `--check` finds it outdated, because building needs mdBook, which can take
+    // minutes to install.
     Ok(build().arg("--check").ignore_stderr().run().or_else(|_| build().run())?)
 }
 

@@ -16,8 +16,8 @@ const RELEASED: [(&str, &str); 2] = [("omnipaxos", "324e4c23"), ("election", "97
 
 /// The modules, by their names in the package.
 pub fn make(project: &Project, remap: &Remap) -> Result<Files> {
-    // The modules that stored links name are built too, which shows that these examples still link.
-    // A search restores the whole memory for most steps, and the usual stack takes 1 MiB of it.
+    // The modules that stored links name are built too, to check that these examples still link. The stack is
+    // reduced from the usual 1 MiB, because a search restores a module's whole memory for most steps.
     let packages = packages();
     let command =
         ["build", "--profile=module"].into_iter().chain(packages.iter().map(String::as_str));

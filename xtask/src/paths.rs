@@ -1,8 +1,9 @@
-//! Keeps this machine out of the package: the same source gives the same bytes in every folder.
+//! Removes this machine's paths from the package, so that the same source gives the same bytes in every
+//! folder.
 //!
-//! Panic messages name source files by their full path. Left alone, the module would hold the
-//! checkout, the home folder and the name of the registry it was built from, and no two people could
-//! build the same file.
+//! Panic messages name source files by their full path. Without remapping, the module would contain the paths
+//! of the checkout and the home folder and the name of the registry it was built from, and no two people
+//! could build the same file.
 
 use anyhow::{Context, Result, bail};
 use std::path::{Path, PathBuf};
@@ -30,8 +31,8 @@ impl Remap {
         let mut pairs = vec![
             (project.root.clone(), "/consensus-playground".to_owned()),
             (project.target.clone(), "/target".to_owned()),
-            // With the rust-src component installed, the standard library has a second name:
-            // give it the first.
+            // With the rust-src component installed, the standard library's sources have a local path. It is
+            // mapped to the path that they have without that component.
             (sysroot.join("lib/rustlib/src/rust"), format!("/rustc/{commit}")),
             (sysroot, "/rust".to_owned()),
         ];

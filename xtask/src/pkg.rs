@@ -115,7 +115,7 @@ fn write(project: &Project, files: &Files, out: &Path) -> Result<()> {
     for bundle in BUNDLES.into_iter().chain(COPIED).chain([FOR_BUNDLERS, FETCHED]) {
         shell.create_dir(out.join(bundle))?;
         for name in names(project, &out.join(bundle), &format!("{bundle}/")) {
-            // A file of another version of the page.
+            // Removes files left over from another build of the page.
             if !files.contains_key(&name) && !is_crate_file(&name) {
                 shell.remove_path(out.join(name))?;
             }
@@ -155,7 +155,8 @@ fn make(project: &Project) -> Result<Files> {
     setup::wasm_target(project)?;
     setup::npm_packages(project)?;
     let remap = Remap::new(project)?;
-    // Read first, so that an edit during the build does not pass for compiled.
+    // The sources are read before compiling, so that a file edited during the build is not recorded as
+    // compiled.
     let candidates = freshness::candidates(project)?;
     let mut files = compile::make(project, &remap)?;
     files.extend(modules::make(project, &remap)?);
@@ -188,14 +189,14 @@ fn plain(project: &Project) -> Result<Files> {
     files.insert(LICENCES.to_owned(), licences);
     files.insert("package.json".to_owned(), PACKAGE.into());
     files.insert("node.js".to_owned(), NODE.into());
-    // For a file server that was started in the wrong folder.
+    // This page gives advice to someone who started a file server in pkg/ instead of the root.
     let advice = project.shell.read_binary_file(project.root.join("www/index.html"))?;
     files.insert("index.html".to_owned(), advice);
     Ok(files)
 }
 
-/// What is made from the modules in `package`, which pkg/ need not hold yet: the gallery's lists, and then
-/// the bundles, whose identity covers those files.
+/// Builds the files that derive from the modules in `package`, which need not be in pkg/ yet: first the
+/// gallery's lists, and then the bundles, whose build hash covers those lists.
 fn derived(project: &Project, package: &Files) -> Result<Files> {
     let shell = &project.shell;
     let work = shell.create_temp_dir()?;

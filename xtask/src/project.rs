@@ -33,13 +33,15 @@ pub struct Project {
 impl Project {
     /// Finds the checkout this xtask was started from.
     pub fn open() -> Result<Project> {
-        // Read when run, not when compiled: checkouts may share one target folder.
+        // The variable is read at run time, not at compile time, because several checkouts may share one
+        // target folder and so one xtask binary.
         let manifest = std::env::var_os("CARGO_MANIFEST_DIR")
             .context("start this program as `cargo xtask`, which tells it where the project is")?;
         let shell = Shell::new()?;
         shell.change_dir(Path::new(&manifest).join(".."));
 
-        // Asking for the dependencies also unpacks their sources, whose folder names are needed to hide them.
+        // Querying the dependencies also unpacks their sources, whose folder names are needed to remove them
+        // from the built files.
         let metadata =
             cmd!(shell, "cargo metadata --format-version 1 --locked --filter-platform {WASM}")
                 .quiet()
@@ -108,7 +110,8 @@ pub fn text<'a>(value: &'a Value, key: &str) -> Result<&'a str> {
     value[key].as_str().with_context(|| format!("`{key}` is missing in Cargo.toml"))
 }
 
-/// Crates cannot inherit a key that is absent, so an unknown address is written as an empty one.
+/// An address from the package's metadata; `None` if it is empty. An unknown address is written as an empty
+/// string, because crates cannot inherit a key that is absent.
 fn address(package: &Value, key: &str) -> Option<String> {
     package[key].as_str().filter(|address| !address.is_empty()).map(str::to_owned)
 }

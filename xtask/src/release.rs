@@ -16,7 +16,7 @@ use crate::setup::{self, runs};
 
 const ACTIONLINT_VERSION: &str = "1.7.12";
 
-/// Fails if a release would. The cheapest check comes first.
+/// Runs the release checks, the cheapest first, and fails if a release would fail.
 pub fn check(project: &Project) -> Result<()> {
     licences(project)?;
     workflows(project)?;
@@ -39,7 +39,8 @@ fn licences(project: &Project) -> Result<()> {
         .read()?;
     let listed = shell.read_file(format!("pkg/{LICENCES}"))?;
     let is_listed = |name: &str| listed.lines().any(|line| line.split(',').next() == Some(name));
-    // Brackets follow a repeated crate, and the path of one of ours.
+    // Lines with parentheses are skipped: `cargo tree` uses them to mark a repeated crate, and for the path
+    // of one of our own.
     let missing =
         Vec::from_iter(tree.lines().filter(|name| !name.contains('(') && !is_listed(name)));
     ensure!(missing.is_empty(), "{LICENCES} lacks {missing:?}: see docs/releasing.md");
@@ -48,7 +49,7 @@ fn licences(project: &Project) -> Result<()> {
 
 fn workflows(project: &Project) -> Result<()> {
     let actionlint = actionlint(project)?;
-    // Named, because actionlint finds them itself only in a git repository.
+    // The files are passed explicitly, because actionlint finds them itself only in a git repository.
     let files = project.shell.read_dir(".github/workflows")?;
     Ok(cmd!(project.shell, "{actionlint} {files...}").run()?)
 }

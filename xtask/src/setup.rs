@@ -8,10 +8,10 @@ use xshell::cmd;
 use crate::project::{Project, WASM};
 
 #[cfg(windows)]
-/// npm, as it is called here.
+/// The name of npm's executable on Windows.
 pub const NPM: &str = "npm.cmd";
 #[cfg(not(windows))]
-/// npm, as it is called here.
+/// The name of npm's executable on systems other than Windows.
 pub const NPM: &str = "npm";
 
 /// The name of Python 3.
@@ -23,8 +23,8 @@ pub const NO_CHROMIUM: &str = "\
 No browser was found, and Playwright could not download one that runs. Install Chromium or Chrome
 (on Debian: `sudo apt-get install chromium-headless-shell`), or set CHROMIUM_PATH to its executable.";
 
-/// The names of Chromium. The headless shell comes first: without windows and toolbars, which nobody sees
-/// here, the same walks take two thirds of the time.
+/// The executable names under which Chromium is looked for. The headless shell comes first, because without
+/// windows and toolbars the browser tests take two thirds of the time.
 const CHROMIUM_NAMES: [&str; 6] = [
     "chromium-headless-shell",
     "chromium",
@@ -138,7 +138,7 @@ pub fn find_or_fetch_chromium(project: &Project) -> Result<Option<PathBuf>> {
     Ok(installed_chromium(project))
 }
 
-/// Chromium, where there is one, and from npm what drives it.
+/// Finds Chromium if it is available, and then also installs the npm packages that drive it.
 pub fn chromium_if_there(project: &Project) -> Result<Option<PathBuf>> {
     npm_packages(project)?;
     let named = std::env::var_os("CHROMIUM_PATH").map(PathBuf::from);

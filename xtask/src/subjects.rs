@@ -20,13 +20,13 @@ pub use examples::FETCHED;
 
 /// The protocol that runs Python models.
 const PYTHON: &str = "written";
-/// The models that have a successor. Stored scenarios still name them.
+/// The folder of the models that have been superseded. Stored scenarios still name them.
 const ARCHIVE: &str = "content/subjects/archive";
 const GALLERY: &str = "content/subjects/gallery.json";
 /// The generated tables of counterexamples: of the models in Rust, and of those in Python.
 pub const COUNTEREXAMPLES: [&str; 2] =
     ["src/generated/counterexamples.txt", "src/generated/python_counterexamples.txt"];
-/// The line of such a table from which on the searches are large.
+/// The marker line in a table of counterexamples after which the large searches are listed.
 const LARGER: &str = "== larger";
 
 /// All subjects, in the gallery's order and each followed by its parts; then the designs
@@ -51,7 +51,8 @@ impl Subject {
         self.protocol == PYTHON
     }
 
-    /// Its own id, or for a part that of its subject.
+    /// The id of the subject to which this model belongs: its own id, unless it is a further model of another
+    /// subject.
     fn whole(&self) -> &str {
         self.declaration.of.as_ref().unwrap_or(&self.id)
     }

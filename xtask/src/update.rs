@@ -18,7 +18,7 @@ use changes::Snapshot;
 /// A stage that is skipped if none of its files was touched since it last succeeded in this checkout.
 struct SlowStage {
     name: &'static str,
-    /// Pathspecs of git.
+    /// The stage's input files, as git pathspecs.
     inputs: &'static [&'static str],
     outputs: &'static [&'static str],
     work: fn(&Project) -> Result<()>,
@@ -78,7 +78,8 @@ const SLOW_STAGES: [SlowStage; 3] = [
 impl SlowStage {
     fn run(&self, project: &Project) -> Result<()> {
         let path = project.target.join(format!("xtask/{}.stamp", self.name));
-        // Taken before the work, so that an edit made meanwhile does not pass for processed.
+        // The inputs' timestamps are read before the stage runs, so that a file edited meanwhile is not
+        // recorded as processed.
         let inputs = changes::stamp(project, self.inputs)?;
         let stamp = || changes::stamp(project, self.outputs).map(|outputs| outputs + &inputs);
         if project.shell.read_file(&path).ok() != Some(stamp()?) {
@@ -121,7 +122,8 @@ fn page(project: &Project) -> Result<()> {
     println!("Rust has changed: building the WebAssembly modules, which takes minutes.");
     // The library embeds a node module, and the WebAssembly embeds the types.
     pkg::build_modules(project, &out)?;
-    // Unoptimised, and without the other tests: the page waits for this.
+    // Only the tests that generate the types are run, and unoptimised, because rebuilding the page waits for
+    // them.
     let types =
         ["--package=consensus-playground-web", "--package=consensus-playground-consistency"];
     rewrite(cmd!(project.shell, "cargo test {types...} --locked --profile dev --lib types::"))?;

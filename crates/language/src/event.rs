@@ -1,6 +1,6 @@
-//! Events: a node starts, a message arrives, a timer fires, a client asks, an operator commands.
-//! Each calls one function of the program on one node; what it asks of the world comes back as
-//! effects. An event that fails changes nothing.
+//! Runs the handler for an event: a node's start, a message, a timer, a client request or an operator's
+//! command. Each event calls one function of the program on one node, and the handler's sends, timer changes
+//! and replies are returned as effects. An event whose handler fails changes nothing.
 
 use std::sync::Arc;
 
@@ -13,7 +13,9 @@ use stdx::{Phrase, phrase};
 
 /// The most values that a node may keep.
 pub(crate) const NODE_VALUES_MAX: usize = 10_000;
-/// The parts of a node that a handler does not read add to its work. Below this, they cannot make it fail.
+/// A handler's read and write sets are recorded only if its work stays below this limit. The parts of a node
+/// that it does not read also add to its work, but below this limit they cannot make it exceed `WORK_MAX` in
+/// another state.
 const FOOTPRINT_WORK_MAX: u64 = crate::WORK_MAX / 8;
 
 /// A node, or its disk: the values of its fields in their order, the node's number first.
@@ -22,7 +24,7 @@ pub type Node = Graph;
 /// A message on its way.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
-    /// The place of its kind in [`Program::messages`].
+    /// The index of the message's kind in [`Program::messages`].
     pub kind: u16,
     /// The values of its fields.
     pub fields: Graph,
@@ -31,7 +33,7 @@ pub struct Message {
 /// An event at a node.
 #[derive(Clone, Debug)]
 pub enum Event<'a> {
-    /// It starts, for the first time or after a crash.
+    /// The node starts, for the first time or after a crash.
     Start,
     /// A message arrives.
     Message {
@@ -40,33 +42,34 @@ pub enum Event<'a> {
         /// The message.
         message: &'a Message,
     },
-    /// A timer fires, by its place in [`Program::timers`].
+    /// The timer with this index in [`Program::timers`] fires.
     Timer(usize),
-    /// A client asks.
+    /// A client's request arrives.
     Request {
-        /// The client, its session, the number of its request, and what kind of operation that is: an answer
-        /// may be given in a later event, which knows nothing else of it.
+        /// The client, its session, its request number and the kind of operation. The reply may be sent in a
+        /// later event, which knows the request only by these four numbers.
         client: [i64; 4],
-        /// The place in [`Program::operations`].
+        /// The index of the operation in [`Program::operations`].
         operation: usize,
-        /// The parts of the operation.
+        /// The arguments of the operation.
         arguments: &'a [Value],
     },
-    /// An operator commands.
+    /// An operator issues a command.
     Command {
-        /// The place in [`Program::commands`].
+        /// The index of the command in [`Program::commands`].
         command: usize,
         /// The node that the command is about.
         node: u16,
     },
 }
 
-/// A handler's request to the world.
+/// An action that a handler asks the simulator to perform: send a message, set or stop a timer, or reply to a
+/// client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect {
     /// A message to one node.
     Send {
-        /// Its number.
+        /// The number of the receiving node.
         to: u16,
         /// The message.
         message: Message,
@@ -76,23 +79,23 @@ pub enum Effect {
         /// The message.
         message: Message,
     },
-    /// A timer is set to a time within these milliseconds.
+    /// Sets a timer to a duration between `least` and `most` milliseconds.
     SetTimer {
-        /// Its place in [`Program::timers`].
+        /// The index of the timer in [`Program::timers`].
         timer: u8,
-        /// The least time.
+        /// The shortest duration, in milliseconds.
         least: u32,
-        /// The most time.
+        /// The longest duration, in milliseconds.
         most: u32,
     },
     /// A timer is stopped.
     StopTimer {
-        /// Its place in [`Program::timers`].
+        /// The index of the timer in [`Program::timers`].
         timer: u8,
     },
     /// An answer to a client.
     Reply {
-        /// The client as the handler of its request was given it.
+        /// The four numbers that identify the request, as its handler received them.
         client: [i64; 4],
         /// The answer, as the one root of a graph.
         answer: Graph,
@@ -100,43 +103,48 @@ pub enum Effect {
 }
 
 impl Effect {
-    /// In the place of a reply's kind of operation: its answer is the node that the client should ask.
+    /// Marks a reply as a redirect when it replaces the kind of operation in `client`. The reply's answer is
+    /// then the node that the client should contact.
     pub const REDIRECT: i64 = i64::MIN;
 }
 
-/// The surroundings of a node: how many there are, which rules hold, the numbers that are set, and chance.
+/// The inputs of a handler besides its node: the cluster size, the enabled rules, the settings and a source
+/// of random numbers.
 pub struct Surroundings<'a> {
     /// The number of nodes.
     pub nodes: u16,
-    /// A bit for each rule of [`Program::rules`] that holds.
+    /// A bit for each rule of [`Program::rules`] that is enabled.
     pub rules: u64,
-    /// The values of [`Program::settings`]; the program's own where it is shorter.
+    /// The values of [`Program::settings`]. Settings beyond the end of this slice keep the program's
+    /// defaults.
     pub settings: &'a [i64],
     /// Draws a number between two others, both included.
     pub random: &'a mut dyn FnMut(i64, i64) -> i64,
 }
 
 impl<'a> Surroundings<'a> {
-    /// The surroundings of expressions outside the functions.
+    /// The surroundings for evaluating top-level expressions: one node, all rules enabled and default
+    /// settings.
     pub(crate) fn outside(random: &'a mut dyn FnMut(i64, i64) -> i64) -> Self {
         Surroundings { nodes: 1, rules: u64::MAX, settings: &[], random }
     }
 }
 
-/// A node after an event.
+/// The result of a successful event: the node's new state and the handler's effects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Done {
     /// The node.
     pub node: Node,
-    /// Its requests to the world, in order.
+    /// The effects that the handler requested, in order.
     pub effects: Vec<Effect>,
-    /// A bit for each rule that was asked and holds.
+    /// A bit for each rule that the handler tested and found enabled.
     pub applied: u64,
-    /// A bit for each rule that was asked and is off.
+    /// A bit for each rule that the handler tested and found disabled.
     pub missed: u64,
 }
 
-/// What a design's handlers can ask of the world beyond their [`Surroundings`].
+/// The inputs that handlers of a design (a protocol written for model checking) have beyond their
+/// [`Surroundings`], and the options for tracing them.
 #[derive(Default)]
 #[non_exhaustive]
 pub struct Environment<'a> {
@@ -150,31 +158,34 @@ pub struct Environment<'a> {
     pub restarts: u32,
     /// The nodes that have crashed.
     pub down: &'a [u16],
-    /// As [`crate::Snapshot::everyone`], for an action with that input.
+    /// The states of all nodes, as in [`crate::Snapshot::everyone`], for an action with the parameter
+    /// `everyone`.
     pub everyone: &'a [(&'a Node, bool)],
-    /// Picks one of so many options, at least one. Without it, [`Surroundings::random`] does.
+    /// Picks an option for `choose`, given the number of options, which is at least one. If `None`,
+    /// [`Surroundings::random`] picks.
     pub choose: Option<&'a mut dyn FnMut(usize) -> usize>,
-    /// Asks for [`Step::lines`].
+    /// Whether to record the executed lines in [`Step::lines`].
     pub traces_lines: bool,
-    /// Asks for [`Step::choices`].
+    /// Whether to record the calls of `choose` in [`Step::choices`].
     pub names_options: bool,
     traces_footprint: bool,
 }
 
 impl Environment<'_> {
-    /// Asks for [`Step::take_footprint`].
+    /// Turns on the recording of the handler's read and write sets, for [`Step::take_footprint`].
     pub fn trace_footprint(&mut self) {
         self.traces_footprint = true;
     }
 }
 
-/// The outcome of an event, with what was seen on the way.
+/// The outcome of an event, with what was traced while its handler ran.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Step {
     /// The node and its effects, or why the handler failed.
     pub result: Result<Done, Problem>,
-    /// True if the problem is the reason of an `assert`, or else its condition.
+    /// True if the handler failed on an `assert`. The error's text is then the assertion's message, or its
+    /// condition if it has no message.
     pub is_failed_assert: bool,
     /// The history variables, if they have changed.
     pub ghost: Option<Graph>,
@@ -216,23 +227,24 @@ pub struct Choice {
     pub options: Vec<String>,
 }
 
-/// A value in a list or dictionary.
+/// One element of a list or dictionary, printed for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Item {
     /// Its key, in a dictionary.
     pub key: Option<String>,
     /// The value.
     pub text: String,
-    /// The number that it is, or that it begins with as a tuple.
+    /// The element itself if it is an integer, or its first component if it is a tuple or dataclass that
+    /// begins with a number.
     pub first: Option<i64>,
 }
 
 /// An invariant's verdict on a state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It holds.
+    /// The invariant holds.
     Holds,
-    /// It does not; in the program's own words, where it returns a text.
+    /// The invariant is violated. If it returned a string, that string is the explanation.
     Broken(Phrase),
 }
 
@@ -242,10 +254,11 @@ impl Program {
         self.node_from(&self.initial, number, disk)
     }
 
-    /// As [`Program::node`]. In a design, initial values follow the number of nodes and the settings.
+    /// Like [`Program::node`], but a design's initial values are computed from the given number of nodes and
+    /// settings.
     ///
     /// # Errors
-    /// An initial value cannot be computed with these.
+    /// An initial value cannot be computed for this configuration.
     pub fn node_in(
         &self,
         number: u16,
@@ -318,10 +331,10 @@ impl Program {
         heap.graph(&roots[..self.durable().min(roots.len())])
     }
 
-    /// Lets an event happen to a node.
+    /// Runs a node's handler for an event, and returns the node's new state and the effects.
     ///
     /// # Errors
-    /// The handler failed; the node is as it was.
+    /// The handler failed; the node is unchanged.
     pub fn happen<'a>(
         &'a self,
         node: &Node,
@@ -331,7 +344,8 @@ impl Program {
         self.step(node, event, surroundings, Environment::default()).result
     }
 
-    /// As [`Program::happen`], for a design. An action that chooses among nothing changes nothing.
+    /// Like [`Program::happen`], but with the `Environment` that a design needs. An action that calls
+    /// `choose` with no options changes nothing.
     pub fn step(
         &self,
         node: &Node,
@@ -468,8 +482,8 @@ impl Program {
         Ok(Done { node, effects, applied: run.applied, missed: run.missed })
     }
 
-    /// True if the program says that a node will never need a message. If asking fails the message counts as
-    /// needed, and the failure shows when it arrives.
+    /// True if the program's `obsolete_…` function says that the node will never need this message. If that
+    /// function fails, the message counts as needed, and the failure is reported when it is delivered.
     pub fn is_obsolete<'a>(
         &'a self,
         node: &Node,
@@ -554,7 +568,7 @@ impl Program {
 }
 
 impl Message {
-    /// The text of a field, if it is one.
+    /// The value of the message's field at this index, if it is a string.
     pub fn text(&self, field: usize) -> Option<&Arc<str>> {
         match self.fields.roots.get(field) {
             Some(Value::Text(text)) => Some(text),

@@ -11,9 +11,11 @@ use crate::program::{Kinds, Program};
 use crate::value::{Heap, Object, Value};
 use stdx::stable_hash::{StableHasher, hash_of};
 
-/// The most values of a node that is patched or unshared. Unsharing could otherwise take exponential space.
+/// The maximum number of values in a node that is patched, or whose shared objects are replaced by copies.
+/// That copying could otherwise take exponential space.
 const VALUES_MAX: usize = NODE_VALUES_MAX / 10;
-/// A patch numbers its new objects from here, so that they collide with the objects of no node.
+/// The first number for objects that a patch creates. It is high enough not to collide with the object
+/// numbers of any node.
 const FIRST_NEW: u32 = 1 << 30;
 
 /// The address of a cell in a node.
@@ -59,11 +61,12 @@ pub struct Patch {
 #[derive(Clone, Debug)]
 struct ObjectCell {
     object: Arc<Object>,
-    /// The objects in `object`, in order. These numbers replace its own.
+    /// The numbers of the objects that `object` refers to, in order. They override the numbers stored in
+    /// `object`.
     children: Vec<u32>,
     /// The hash of everything but the numbers of the children.
     content: u64,
-    /// The hash with those numbers.
+    /// The hash of the object including the numbers of its children.
     hash: u64,
     len: usize,
     kind: Kinds,
@@ -106,7 +109,8 @@ fn renumber(value: &mut Value, numbers: &mut std::slice::Iter<'_, u32>) {
 }
 
 impl Patch {
-    /// The difference between a node and the `fields` that a handler left on a heap that began with the node.
+    /// Computes the patch from `node` to its state after a handler ran. `fields` are the final field values,
+    /// and `heap` is the handler's heap, into which `node` was loaded first.
     pub(crate) fn between(node: &Node, fields: &[Value], heap: &Heap) -> Self {
         let (mut patch, mut created) = (Patch::default(), Vec::new());
         let number_of = |number: u32, created: &mut Vec<u32>| {
@@ -172,7 +176,8 @@ pub struct Cells {
 /// The canonical numbers of the objects of a patched node. The lists are kept to save allocations.
 #[derive(Debug, Default)]
 struct Numbering {
-    /// An object of another kind is copied for each reference to it.
+    /// The kinds of object whose sharing is preserved. An object of any other kind is copied for each
+    /// reference to it.
     with_identity: Kinds,
     /// The old number for each new number.
     order: Vec<u32>,
@@ -196,7 +201,8 @@ impl Numbering {
 }
 
 impl Cells {
-    /// Makes these the cells of a node. Objects that the last node shares with it are not hashed again.
+    /// Loads a node and hashes its cells. Objects that it shares with the previously loaded node are not
+    /// hashed again.
     pub fn load(&mut self, program: &Program, node: &Node) {
         self.numbering.with_identity = program.kinds_with_identity();
         self.fields.clone_from(&node.roots);

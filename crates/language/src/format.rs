@@ -58,7 +58,7 @@ impl Format {
         })
     }
 
-    /// `None` if the format is not one for such a value.
+    /// Formats a value. Returns `None` if the format specification does not apply to the value's type.
     fn apply(self, value: &Value) -> Option<String> {
         let (sign, body, align) = match (value, self.base) {
             (Value::Text(text), None | Some('s')) if !self.has_sign => ("", text.to_string(), '<'),

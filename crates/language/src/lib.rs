@@ -56,11 +56,11 @@ pub use run::fair_choice::FairChoice;
 pub use run::{STEPS_MAX, WORK_MAX};
 pub use value::{Graph, Object, Value};
 
-/// The functions that the language has.
+/// The names of the language's built-in functions.
 pub const BUILTINS: &[&str] = tree::Builtin::WORDS;
 /// The methods of lists, sets, dictionaries and texts.
 pub const METHODS: &[&str] = tree::Method::WORDS;
-/// The words that are no names, and those that declare what a node keeps.
+/// The language's keywords, and the names of its top-level declarations such as `disk` and `memory`.
 pub const WORDS: &[&str] = &[
     "aliases",
     "and",

@@ -1,4 +1,4 @@
-//! The messages that a liar can make: a program lists them in `def lies(nodes):`.
+//! The messages that a Byzantine node (a liar) can forge. A program lists them in `def lies(nodes):`.
 
 use crate::event::{Message, Node, Surroundings};
 use crate::problem::{Checked, Problem, problem};
@@ -6,18 +6,19 @@ use crate::program::Program;
 use crate::run::Run;
 use crate::value::{Object, Value};
 
-/// The most messages on the list.
+/// The maximum number of forged messages that `lies` may return.
 const LIES_MAX: usize = 500;
 /// The longest message, in bytes as it is printed.
 const LIE_BYTES_MAX: usize = 1_000;
 
 impl Program {
-    /// True if the program says which messages a liar can make.
+    /// True if the program defines `lies`, the function that lists the messages a Byzantine node can forge.
     pub fn has_lies(&self) -> bool {
         self.lies.is_some()
     }
 
-    /// The messages that a liar can make of what the honest nodes hold, each once and with its printed form.
+    /// The messages that a Byzantine node can forge from the state of the honest nodes, without duplicates
+    /// and each with its printed form.
     ///
     /// # Errors
     /// The function failed, or returned something other than a list of messages.

@@ -8,7 +8,7 @@ use crate::value::{FROZENSET, Object, Value};
 use crate::work::DEPTH_MAX;
 
 impl<O: Observer> Run<'_, O> {
-    /// The place of a key in a dictionary, or of a value in a set.
+    /// The index of a key in a dictionary, or of a value in a set.
     pub fn find(&mut self, number: u32, key: &Value, spot: Spot) -> Checked<Option<usize>> {
         let is_set = self.heap.object(number).is_set();
         // Python looks a set up as the equal frozenset.
@@ -31,7 +31,8 @@ impl<O: Observer> Run<'_, O> {
             return Ok(None);
         }
         if let (Object::Dict(entries), Value::Text(_)) = (self.heap.object(number), key) {
-            // Dictionaries often serve as records. This counts the same work as below, but copies no key.
+            // A fast path for string keys, because dictionaries often serve as records. It charges the same
+            // work as the general loop below, but copies no key.
             for (place, (other, _)) in entries.iter().enumerate() {
                 self.work(0, spot)?;
                 self.heap.charge(other.weight());
@@ -68,8 +69,9 @@ impl<O: Observer> Run<'_, O> {
         problem(spot, format!("{kind} can be neither in a set nor a key{instead}"))
     }
 
-    /// A tuple may hold one tuple twice at each level, so this walk counts its work. No comparison of
-    /// the key takes longer.
+    /// True if Python could hash the key. Nested tuples that share their parts can take exponential time to
+    /// traverse, so the traversal is charged as work. No comparison of the key takes longer than this
+    /// traversal.
     fn is_hashable(&self, key: &Value, spot: Spot, depth: u32) -> Checked<bool> {
         self.work(key.weight(), spot)?;
         let Value::Object(number) = key else { return Ok(true) };

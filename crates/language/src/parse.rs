@@ -1,5 +1,5 @@
-//! From words to a tree. Every construct of Python that the language lacks is refused here, with
-//! what to write in its place; nothing is read as something else.
+//! The parser, from tokens to a syntax tree. Every Python construct that the language lacks is rejected here
+//! with a suggested replacement; none is given a different meaning.
 
 mod call;
 mod class;
@@ -21,10 +21,10 @@ const DEPTH_MAX: u32 = 50;
 /// The longest chain of operators, fields, indices and `for`s. Each link makes the tree one level deeper.
 const CHAIN_MAX: u32 = 500;
 
-/// A line outside the functions.
+/// A top-level statement of a program.
 pub(crate) enum Line {
     About(Arc<str>),
-    /// `disk(term = 0)` and its kin: the word, and the names with their values.
+    /// A declaration such as `disk(term = 0)`: its keyword, and the declared names with their values.
     Declared(Arc<str>, Vec<(Name, Expression)>),
     /// A name, and a function that computes its value.
     Constant(Name, Function),
@@ -32,27 +32,31 @@ pub(crate) enum Line {
     Requirement([Function; 2]),
     Function(Function),
     Class(Class),
-    /// The text of `designs(…)`, and the place at which that text begins.
+    /// The string argument of `designs(…)`, and the position at which that string begins.
     Designs(Arc<str>, Spot),
 }
 
-/// The words that declare something outside the functions.
+/// The keywords of the basic top-level declarations.
 pub(crate) const DECLARATIONS: [&str; 4] = ["disk", "memory", "settings", "show"];
 
-/// Further such words, which a source may also use as names of its own.
+/// The keywords of the top-level declarations for model checking. A source may also use them as its own
+/// names.
 pub(crate) const DESIGN_DECLARATIONS: [&str; 4] = ["budget", "cluster", "fairness", "ghost"];
-/// The same, of words that do not make a source a design.
+/// The keywords of further top-level declarations, which a source may also use as its own names. Using them
+/// does not make the source a design (a protocol written for model checking).
 const ASSUMPTIONS: [&str; 2] = ["aliases", "tolerates"];
-/// The most constants of one line, and the most defaults of one function. Their code is copied for each.
+/// The maximum number of constants defined on one line, and of default values in one function. The limit
+/// exists because their code is copied for each.
 const COPIES_MAX: usize = 32;
 
-/// Words and marks that the first release refuses wherever they stand.
+/// Keywords and operators that the first release of the language rejects in any position. A source that
+/// contains one uses extended syntax.
 const EXTENSIONS: [&str; 19] = [
     "while", "lambda", "assert", "del", "is", "match", "print", "open", "float", "exec", "from",
     "**", "<<", ">>", "**=", "<<=", ">>=", ":=", "~",
 ];
 
-/// Words of Python that mean nothing here, and what to write in their place.
+/// Python keywords that the language does not support, each with advice on what to write instead.
 const REFUSED: [(&str, &str); 12] = [
     ("lambda", "write a function with “def”; only “key=” takes a lambda"),
     (
@@ -74,7 +78,7 @@ const REFUSED: [(&str, &str); 12] = [
 /// A source as the parser has read it.
 pub(crate) struct Parsed {
     pub lines: Vec<Line>,
-    /// True if it has syntax that the first release refuses.
+    /// True if the source uses syntax that the first release of the language rejects.
     pub is_extended: bool,
     pub largest_number: i64,
 }
@@ -138,16 +142,17 @@ struct Parser<'a> {
     fields: &'a mut Vec<Arc<str>>,
     loops: u32,
     depth: u32,
-    /// The longest chain that was read since the present one began, with the chains in its operands.
+    /// The length of the longest chain of operators, field accesses or subscripts parsed since the current
+    /// chain began, including the chains in its operands.
     chain: u32,
     source: Vec<&'a str>,
     problems: &'a mut Problems,
     /// The names of the source's functions.
     defined: Vec<Arc<str>>,
     imports: Vec<import::Import>,
-    /// The names before `:=` in the present function.
+    /// The names that `:=` assigns in the function being parsed.
     bound: Vec<Name>,
-    /// The place of the word at which a generator in round brackets may begin.
+    /// The index of the token at which a generator expression in parentheses may begin.
     generator_at: usize,
     is_extended: bool,
 }
@@ -157,26 +162,27 @@ impl Parser<'_> {
         &self.words[self.next].0
     }
 
-    /// True if this mark follows the next word.
+    /// True if the token after the next one is this punctuation mark.
     fn is_before(&self, mark: &'static str) -> bool {
         self.words.get(self.next + 1).is_some_and(|(token, _)| *token == Token::Mark(mark))
     }
 
-    /// As [`Parser::has`], where the first release does not accept the word.
+    /// Consumes a token like [`Parser::has`], and if it was there, records that the source uses syntax that
+    /// the language's first release rejects.
     fn has_extension(&mut self, word: &str) -> bool {
         let has = self.has(word);
         self.is_extended |= has;
         has
     }
 
-    /// The place of the end of the present line.
+    /// The index of the token that ends the current line.
     fn line_end(&self) -> usize {
         let rest = self.words[self.next..].iter();
         self.next + rest.take_while(|it| !matches!(it.0, Token::Line | Token::End)).count()
     }
 
-    /// Reads a statement. After a problem it goes on behind that statement, whose blocks are read only for
-    /// their own errors of syntax.
+    /// Parses a statement with error recovery. After an error, parsing resumes after that statement, whose
+    /// nested blocks are parsed only to report their own syntax errors.
     fn recovering<T>(&mut self, read: impl FnOnce(&mut Self) -> Checked<T>) -> Option<T> {
         let (first, loops) = (self.next, self.loops);
         let result = read(self);
@@ -187,7 +193,8 @@ impl Parser<'_> {
             .iter()
             .any(|word| self.words[first].0 == Token::Name((*word).into()));
         (self.chain, self.loops) = (0, loops + 1);
-        // A block that is missing has not used up the line after it.
+        // If the error was a missing block, the parser is already at the start of the next line, which must
+        // not be skipped.
         let mut is_in_line = self.next == first || self.words[self.next - 1].0 != Token::Line;
         loop {
             if is_in_line && *self.peek() != Token::Indent {
@@ -253,7 +260,7 @@ impl Parser<'_> {
         self.words[self.next].1
     }
 
-    /// Takes a mark or word, if it is the next.
+    /// Consumes the next token if it is this punctuation mark or keyword, and returns whether it did.
     fn has(&mut self, word: &str) -> bool {
         let is_next = match self.peek() {
             Token::Mark(mark) => *mark == word,
@@ -287,7 +294,7 @@ impl Parser<'_> {
         )
     }
 
-    /// Refuses a word of Python that the language lacks.
+    /// Fails if the next token is a Python keyword that the language does not support.
     fn refused(&self) -> Checked<()> {
         if let Token::Bad(problem) = self.peek() {
             return Err(problem.clone());
@@ -301,7 +308,7 @@ impl Parser<'_> {
         }
     }
 
-    /// Takes the end of a simple statement: that of its line, or a semicolon.
+    /// Consumes the end of a simple statement: a line end or a semicolon.
     fn end_statement(&mut self) -> Checked<()> {
         let has_semicolon = self.has_extension(";");
         if *self.peek() == Token::Line {
@@ -347,7 +354,8 @@ impl Parser<'_> {
         read
     }
 
-    /// Counts one more link of the present chain.
+    /// Counts one more operator, field access or subscript in the current chain, and fails if the chain
+    /// exceeds `CHAIN_MAX`.
     fn link(&mut self, spot: Spot) -> Checked<()> {
         self.chain += 1;
         if self.chain > CHAIN_MAX {
@@ -358,7 +366,8 @@ impl Parser<'_> {
         Ok(())
     }
 
-    /// Ends a chain. `outer` is what was counted before it began.
+    /// Ends a chain of operators, keeping the greater of its length and `outer`, the length counted before it
+    /// began.
     fn end_chain(&mut self, outer: u32, chain: Expression) -> Checked<Expression> {
         self.chain = self.chain.max(outer);
         Ok(chain)
@@ -410,7 +419,8 @@ impl Parser<'_> {
             return problem(spot, expected);
         };
         self.end_statement()?;
-        // `wait = settings(wait=100)` also defines the name for an editor.
+        // `wait = settings(wait=100)` means the same as `settings(wait=100)`, but also lets a Python editor
+        // see that `wait` is defined.
         if let Expression::Call(call) = &value
             && *call.name == *"settings"
         {
@@ -443,7 +453,7 @@ impl Parser<'_> {
         Ok(())
     }
 
-    /// `name=value, …)`.
+    /// Parses `name=value` arguments, up to and including the closing parenthesis.
     fn keywords(&mut self) -> Checked<Vec<(Name, Expression)>> {
         let mut all = Vec::new();
         while !self.has(")") {
@@ -494,7 +504,8 @@ impl Parser<'_> {
                 Token::Line,
             ) => {
                 let about = Arc::clone(about);
-                // Only the text is taken: the block goes on, or holds nothing else.
+                // Only the docstring's tokens are removed, so that the rest of the block, if any, is parsed
+                // as usual.
                 self.words.drain(self.next + 2..self.next + 4);
                 Some(about)
             }
@@ -513,7 +524,8 @@ impl Parser<'_> {
     }
 }
 
-/// True for words that cannot be names, as in Python, and for the two names of the node.
+/// True for keywords that cannot be names, as in Python, and for `me` and `my`, which refer to the running
+/// node.
 pub(crate) fn is_reserved(word: &str) -> bool {
     const WORDS: [&str; 22] = [
         "assert", "del", "is", "while", "and", "break", "continue", "def", "elif", "else", "False",

@@ -1,4 +1,4 @@
-//! Values as texts: `str(…)` and `"…" % …`.
+//! Converts values to strings, for `str(…)` and `"…" % …`.
 
 use std::sync::Arc;
 
@@ -9,7 +9,7 @@ use crate::value::{FROZENSET, Object, Value};
 use crate::work::TEXT_BYTES_MAX;
 
 impl<O: Observer> Run<'_, O> {
-    /// `"… %s …" % value`.
+    /// Formats values with the `%` operator, as in `"… %s …" % value`.
     pub fn format(&mut self, form: &Arc<str>, values: &Value, spot: Spot) -> Checked<String> {
         let mut given = match values {
             Value::Object(number) if matches!(self.heap.object(*number), Object::Tuple(_)) => (0
@@ -166,7 +166,7 @@ pub(crate) fn print_plain(plain: &Value, text: &mut String) {
     }
 }
 
-/// A text as it stands in a list that is printed.
+/// Appends a string in quotation marks, as it appears inside a printed list.
 fn quote(words: &str, text: &mut String) {
     let mark = if words.contains('\'') && !words.contains('"') { '"' } else { '\'' };
     text.push(mark);

@@ -1,9 +1,9 @@
-//! Problems of a program, found while it is read or while it runs, with the place in its text.
+//! Errors in a program, found while it is parsed or while it runs, with their positions in the source code.
 
 use std::sync::Arc;
 use stdx::{Phrase, Say, phrase};
 
-/// A place in a text, counted from one.
+/// A position in source code. Lines and columns are counted from one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Spot {
     /// The line.
@@ -12,12 +12,12 @@ pub struct Spot {
     pub column: u32,
 }
 
-/// A fault of a program, in a sentence that says what to do instead where that is known.
+/// An error in a program. Its message says what to do instead, where that is known.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
-    /// The place of the word that is wrong.
+    /// The position of the offending token.
     pub spot: Spot,
-    /// The sentence.
+    /// The error message.
     pub text: Phrase,
 }
 
@@ -30,7 +30,7 @@ pub(crate) fn problem<T>(spot: Spot, text: impl Into<Phrase>) -> Checked<T> {
     Err(Box::new(Problem { spot, text: text.into() }))
 }
 
-/// Fails without a sentence, because the cause has been reported.
+/// Fails with an empty message, because the error that caused this one has already been reported.
 pub(crate) fn follow_on<T>() -> Checked<T> {
     problem(Spot::default(), "")
 }
@@ -41,14 +41,14 @@ const PROBLEMS_MAX: usize = 50;
 /// The problems of a source so far.
 #[derive(Default)]
 pub(crate) struct Problems {
-    /// By line, and one for each.
+    /// The errors, sorted by line, with at most one per line.
     pub all: Vec<Problem>,
     /// The names on lines that could not be read. Those lines may have defined them.
     pub doubtful: Vec<Arc<str>>,
 }
 
 impl Problems {
-    /// Keeps the problem of a result, or returns its value.
+    /// Returns the value of a successful result. Otherwise records its error and returns `None`.
     pub fn note<T>(&mut self, result: Checked<T>) -> Option<T> {
         result.map_err(|problem| self.add(*problem)).ok()
     }
@@ -62,7 +62,8 @@ impl Problems {
         }
     }
 
-    /// Fails silently unless it is worth reporting that this name is unknown.
+    /// Called before reporting an unknown name. Fails without a message if the name occurs on a line that
+    /// could not be parsed, or if the error limit is reached.
     pub(crate) fn unless_doubtful(&self, name: &str) -> Checked<()> {
         let is_doubtful = self.all.len() == PROBLEMS_MAX
             || self.doubtful.iter().any(|it| it.eq_ignore_ascii_case(name));
@@ -71,7 +72,7 @@ impl Problems {
 }
 
 impl Problem {
-    /// The problem with this place, unless it has one.
+    /// Sets the error's position to `spot`, unless it already has one.
     pub(crate) fn or_at(mut self: Box<Self>, spot: Spot) -> Box<Self> {
         if self.spot.line == 0 {
             self.spot = spot;
@@ -97,7 +98,7 @@ impl std::error::Error for Problem {}
 pub struct Suggestion<'a>(Option<&'a str>);
 
 impl Suggestion<'_> {
-    /// A complaint with the suggestion at its end.
+    /// Appends the suggested name, if there is one, to an error message.
     pub fn after(&self, complaint: Phrase) -> Phrase {
         match self.0 {
             Some(name) => phrase!("{0}; did you mean “{1}”?", complaint, name),

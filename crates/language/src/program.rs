@@ -1,4 +1,4 @@
-//! A program: what its text declares, checked as a whole.
+//! A parsed program with everything that its source code declares, checked as a whole.
 
 mod assumptions;
 mod classes;
@@ -33,25 +33,26 @@ pub(crate) use node_numbers::{Inferred, Typing};
 pub use symmetry::Symmetry;
 pub(crate) use usage::Mentions;
 
-/// The version of the language. A text is read by the rules of the version with which it was stored.
+/// The version of the language. Source code is parsed by the rules of the version with which it was stored.
 pub const VERSION: u32 = 1;
 
-/// The longest text, in bytes.
+/// The maximum length of source code, in bytes.
 pub(crate) const SOURCE_BYTES_MAX: usize = 64 << 10;
 /// The most rules, timers, and kinds of message.
 pub const NAMES_MAX: usize = 60;
-/// The most invariants, and the most commands: a byte names each.
+/// The maximum number of invariants, and of commands, since each is identified by one byte.
 const BYTE_NAMES_MAX: usize = 255;
 
-/// The kind of a record that is a node; messages have the numbers after it.
+/// The record kind of a node. The kinds of message are numbered after it.
 pub(crate) const NODE: u16 = 0;
-/// A field that a kind of record lacks. An `Option` would double the table of fields.
+/// Marks, in the table of field indices, a field that a kind of record lacks. An `Option` would double the
+/// table's size.
 pub(crate) const ABSENT: u16 = u16::MAX;
 
-/// A protocol as its text says it.
+/// A user-defined protocol, parsed and checked from its source code.
 #[derive(Debug)]
 pub struct Program {
-    /// The text before everything else: what the protocol is.
+    /// The docstring at the top of the source, which describes the protocol.
     pub about: Option<Arc<str>>,
     /// The fields of a node: first what survives a crash, then what does not.
     pub fields: Vec<NodeField>,
@@ -65,43 +66,46 @@ pub struct Program {
     pub commands: Vec<Handler>,
     /// The invariants, which hold in every state.
     pub invariants: Vec<Handler>,
-    /// The conditions that must hold in the end, once all is repaired.
+    /// The liveness properties, which must eventually hold once all faults are repaired.
     pub goals: Vec<Handler>,
     /// The rules that can be switched off, in the order in which the text names them.
     pub rules: Vec<Arc<str>>,
     /// True if a function calls `random`.
     pub is_randomised: bool,
-    /// The numbers that can be set.
+    /// The name and default value of each setting.
     pub settings: Vec<(Arc<str>, i64)>,
     /// The result of [`Program::setting_options`] for each setting.
     setting_options: Vec<Vec<Arc<str>>>,
-    /// The fields that the text names as role, period, log, badge or cut, or as holding nodes.
+    /// The fields that `show(…)` names with the keywords `role`, `period`, `log`, `badge`, `cut` or `node`,
+    /// paired with the keyword.
     pub shown: Vec<(Arc<str>, Arc<str>)>,
     show_calls: Vec<show::Call>,
     designs: Option<(Arc<str>, u32)>,
-    /// Inferred when first asked for: a search needs none of it.
+    /// Which values are node numbers. This is inferred on first use, because a search does not need it.
     node_numbers: OnceLock<Inferred>,
     pub(crate) start: Option<u16>,
     pub(crate) lies: Option<u16>,
     pub(crate) functions: Vec<Function>,
-    /// What each function names; after them, what the lines outside the functions do.
+    /// The names that each function refers to, followed by those that the top-level statements refer to.
     mentions: Vec<Mentions>,
     pub(crate) names: Vec<Arc<str>>,
     /// For each kind of record its dataclass, if it has one.
     classes: Vec<Option<Class>>,
-    /// For each kind of record the place of each field.
+    /// For each kind of record, the index of each field in it, by the number of the field's name.
     pub(crate) places: Vec<Vec<u16>>,
     pub(crate) constants: Vec<(Arc<str>, Value)>,
     /// The node as it first starts.
     pub(crate) initial: Graph,
-    /// For each constant, unless its value in `constants` is all there is to know.
+    /// How to compute each constant; `None` if its value in `constants` is sufficient.
     pub(crate) computed: Vec<Option<Computed>>,
-    /// In a design, what computes the initial fields of a node and the history variables.
+    /// The functions that compute a node's initial fields and the initial history variables. Only a design
+    /// has them.
     pub(crate) initialisers: Option<[Function; 2]>,
     /// What `node_count()` is while the source is read.
     pub(crate) usual_nodes: u16,
     design: Design,
-    /// The declarations, if a value is no literal and so may depend on the settings.
+    /// The `cluster`, `budget` and `fairness` declarations. They are kept only if one of their values is not
+    /// a literal, and so may depend on the settings.
     declared: Option<declared::Declared>,
     variants: OnceLock<Box<declared::Variant>>,
     /// The functions that `cluster(constraint=…)` can name.
@@ -143,12 +147,12 @@ pub struct MessageKind {
     pub(crate) function: u16,
 }
 
-/// A function that the world calls.
+/// A function of the program that the simulator calls, such as an event handler or a property.
 #[derive(Clone, Debug)]
 pub struct Handler {
     /// The part of its name after `timeout_`, `client_` and so on.
     pub name: Arc<str>,
-    /// The words below its name.
+    /// The function's docstring.
     pub about: Option<Arc<str>>,
     /// The names of its inputs, without the `everyone` of an action.
     pub inputs: Vec<Arc<str>>,
@@ -170,33 +174,35 @@ impl Program {
         command + self.design().actions >= self.commands.len()
     }
 
-    /// The text of `designs(…)`, and the line on which that text begins. The language does not read it.
+    /// The string argument of `designs(…)`, and the line on which it begins. This crate does not interpret
+    /// the string.
     pub fn designs(&self) -> Option<(&str, u32)> {
         self.designs.as_ref().map(|(text, line)| (&**text, *line))
     }
 
-    /// Reads a text.
+    /// Parses and checks source code.
     ///
     /// # Errors
-    /// The first thing that is wrong with it.
+    /// The first error in the source.
     pub fn read(source: &str) -> Result<Self, Problem> {
         Self::read_using(source, Self::asymmetries)
     }
 
-    /// The same, with the caller's way to reach [`Program::asymmetries`]: a page fetches that code later.
+    /// Like `read`, but the caller supplies the function that runs [`Program::asymmetries`], because the web
+    /// page loads that code lazily.
     pub fn read_using(source: &str, symmetry: SymmetryCheck) -> Result<Self, Problem> {
         let mut problems = Problems::default();
         let program = read::read(source, symmetry, &mut problems);
         problems.all.into_iter().next().map_or(Ok(program), Err)
     }
 
-    /// Everything that is wrong with a text, in order: at most one problem a line, and 50 in all.
+    /// All errors in the source code, in order: at most one per line, and 50 in all.
     pub fn problems(source: &str) -> Vec<Problem> {
         Self::problems_with(source, &|_| Vec::new())
     }
 
-    /// The same, with those that `check` finds in the declarations. Its program lacks what could not be read,
-    /// and must not be run.
+    /// All errors in the source code, including those that `check` finds in the declarations. The program
+    /// passed to `check` lacks whatever could not be parsed, and must not be run.
     pub(crate) fn problems_with(
         source: &str,
         check: &dyn Fn(&Program) -> Vec<Problem>,
@@ -204,7 +210,7 @@ impl Program {
         Self::problems_using(source, Self::asymmetries, check)
     }
 
-    /// See [`Program::read_using`].
+    /// Like `problems_with`, but the caller supplies the symmetry check; see [`Program::read_using`].
     pub fn problems_using(
         source: &str,
         symmetry: SymmetryCheck,
@@ -216,7 +222,8 @@ impl Program {
         problems.all
     }
 
-    /// What the text declares for a search, with its own settings; see [`Program::design_for`].
+    /// The source's declarations for model checking, evaluated with its default settings; see
+    /// [`Program::design_for`].
     pub fn design(&self) -> &Design {
         &self.design
     }
@@ -226,7 +233,7 @@ impl Program {
         1 + self.fields.iter().filter(|field| field.is_durable).count()
     }
 
-    /// The functions that the program has for itself, with the names of their inputs.
+    /// The program's helper functions, each with the names of its parameters.
     pub fn functions(&self) -> impl Iterator<Item = (&str, Vec<&str>)> {
         const CALLED: [&str; 6] =
             ["on_", "timeout_", "client_", "command_", "always_", "eventually_"];
@@ -245,7 +252,7 @@ impl Program {
         })
     }
 
-    /// The value of a constant that is a text.
+    /// The value of the constant with this name, if it is a string.
     pub fn constant(&self, name: &str) -> Option<&str> {
         match self.constants.iter().find(|(constant, _)| **constant == *name) {
             Some((_, Value::Text(text))) => Some(text),
@@ -258,7 +265,7 @@ impl Program {
         self.setting_options.get(place).map_or(&[], Vec::as_slice)
     }
 
-    /// The place of a setting's value among the constants, which begin with the settings.
+    /// The index of a setting in the list of constants, which begins with the settings.
     pub fn setting(&self, name: &str) -> Option<usize> {
         self.settings.iter().position(|(setting, _)| **setting == *name)
     }

@@ -16,9 +16,9 @@ pub struct Snapshot<'a> {
     pub nodes: &'a [&'a Node],
     /// All nodes by number, and whether each is up. A crashed one is [`Program::node`] of its disk.
     pub everyone: &'a [(&'a Node, bool)],
-    /// The same, one step earlier.
+    /// All nodes as in `everyone`, but one step earlier.
     pub before: &'a [(&'a Node, bool)],
-    /// The messages in flight, each after its sender and its receiver.
+    /// The messages in flight, each as (sender, receiver, message).
     pub messages: &'a [(u16, u16, &'a Message)],
     /// The history variables; `None` for their initial values.
     pub ghost: Option<&'a Graph>,
@@ -34,7 +34,7 @@ pub struct Snapshot<'a> {
 pub struct FieldRead {
     /// The number of the node.
     pub node: u16,
-    /// The place in [`Program::fields`].
+    /// The index of the field in [`Program::fields`].
     pub field: usize,
     /// True if it was read in [`Snapshot::before`].
     pub is_before: bool,
@@ -59,7 +59,7 @@ impl Handler {
 }
 
 impl Program {
-    /// Asks an invariant or a goal about the nodes that run.
+    /// Evaluates an invariant or a liveness property on the running nodes.
     ///
     /// # Errors
     /// The function failed.
@@ -77,7 +77,7 @@ impl Program {
         self.evaluate(property, &snapshot, surroundings)
     }
 
-    /// Asks a property about a state. An `assert` that fails in it is a violation.
+    /// Evaluates a property on a state. An `assert` that fails in it is a violation.
     ///
     /// # Errors
     /// The function failed.
@@ -157,7 +157,7 @@ impl Program {
         Some(run.heap.graph(&[value]))
     }
 
-    /// Lets a run read a snapshot, and returns the property's arguments.
+    /// Makes a snapshot available to the interpreter, and returns the property's arguments.
     fn load_snapshot(
         &self,
         run: &mut Run<'_, impl Observer>,
@@ -196,10 +196,11 @@ impl Program {
             answer => answer.map_err(|problem| *problem)?,
         };
         Ok(match &answer {
-            // A text says what is wrong; an empty one says that nothing is.
+            // A returned string describes a violation, so an empty string means that the property holds.
             Value::Text(text) if text.is_empty() => Verdict::Holds,
             Value::Text(text) => Verdict::Broken(text.said()),
-            // Python takes these for true, but they are a forgotten `all`, or a verdict with its reason.
+            // Python treats a non-empty collection as true, but one that contains `False` is most likely a
+            // forgotten `all`, or a pair of a verdict and its reason.
             Value::Object(number) if contains_false(run.heap.object(*number)) => {
                 Verdict::Broken(phrase!(
                     "The function on line {0} returned a collection that contains False; expected True, \

@@ -1,5 +1,5 @@
-//! Looks up names. As in Python, a name that a function gives a value to anywhere is its own
-//! everywhere in it, and the names of a comprehension are known in that alone.
+//! Name resolution. As in Python, a name that is assigned anywhere in a function is local to the whole
+//! function, and the variables of a comprehension are visible only inside it.
 
 mod call;
 mod comparison;
@@ -32,7 +32,7 @@ pub(crate) struct Signature {
 
 /// Names that the resolver looks up, and its findings so far.
 pub(crate) struct Known<'a> {
-    /// Still without its functions.
+    /// The program being built, which does not contain its functions yet.
     pub program: &'a Program,
     pub functions: &'a [Signature],
     /// The numbers of the fields that a node has.
@@ -58,7 +58,8 @@ impl Function {
     }
 }
 
-/// Finds the place of every name in a function. A statement that has a problem becomes `Broken`.
+/// Resolves every name in a function to a variable or constant. A statement with an error is replaced by
+/// `Broken`.
 pub(crate) fn resolve(function: &mut Function, known: &mut Known<'_>) {
     let mut scope = Scope { known, names: Vec::new(), variables: 0, walrus: None };
     for input in &mut function.inputs {
@@ -83,7 +84,7 @@ pub(crate) fn taken(name: &Name) -> Checked<()> {
 
 struct Scope<'a, 'k> {
     known: &'a mut Known<'k>,
-    /// Names with their places; the last of one name counts.
+    /// The local names with their variable indices. A later entry shadows an earlier one of the same name.
     names: Vec<(Arc<str>, u16)>,
     variables: u16,
     /// The last `:=` so far.
@@ -432,7 +433,8 @@ impl Scope<'_, '_> {
     fn comprehension(&mut self, comprehension: &mut Comprehension) -> Checked<()> {
         let before = self.names.len();
         for clause in &mut comprehension.clauses {
-            // The values that are gone through know nothing of the new names.
+            // The iterable is resolved first, because it cannot see the variables that its own clause
+            // introduces.
             self.expression(&mut clause.of)?;
             for name in clause.target.leaves().into_iter().filter_map(Target::name) {
                 self.add(&name.text);
@@ -449,7 +451,7 @@ impl Scope<'_, '_> {
     }
 }
 
-/// The keys of a dictionary are a set to the operators of sets.
+/// Rewrites an operand `d.keys()` as a set, because Python's set operators accept a dictionary's keys.
 fn keys_as_set(operand: &mut Expression) {
     if let Expression::Method(_, Method::Keys, _, spot) = *operand {
         *operand = Expression::Set(vec![Expression::Star(Box::new(operand.clone()), spot)], spot);

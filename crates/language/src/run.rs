@@ -1,5 +1,5 @@
-//! Runs functions. Each statement, call and value that is made costs a step, so that an event ends
-//! at the same place everywhere, and no text can hang or swell whoever runs it.
+//! The interpreter. Each statement, call and created value costs a step from a fixed budget, so that an event
+//! stops at the same point on every machine, and no source code can hang the host or exhaust its memory.
 
 mod assign;
 mod builtin;
@@ -37,9 +37,9 @@ pub const STEPS_MAX: i64 = 100_000;
 pub const WORK_MAX: u64 = 1_000_000;
 /// The units of work of a step.
 const STEP_WORK: u64 = 2;
-/// The most calls and brackets in one another.
+/// The maximum nesting depth of calls and brackets.
 const DEPTH_MAX: u32 = 150;
-/// The most blocks, loops and targets in one another, through all calls.
+/// The maximum nesting depth of blocks, loops and assignment targets, summed over all active calls.
 const NESTING_MAX: u32 = 600;
 
 /// An event being run.
@@ -50,15 +50,16 @@ pub(crate) struct Run<'a, O = ()> {
     pub my: Vec<Value>,
     pub others: everyone::Others,
     pub effects: Vec<Effect>,
-    /// The rules that decided something, and those that would have.
+    /// A bit for each rule that was tested and found enabled. `missed` has the bits of those found disabled.
     pub applied: u64,
     pub missed: u64,
     surroundings: Surroundings<'a>,
-    /// False for invariants, which look and change nothing.
+    /// Whether the code may change state and have effects. It is false for invariants, which only read.
     pub may_act: bool,
-    /// True in a function of a figure, which may ask for rules although it may not act.
+    /// True in a function that computes something for the drawing. It may test rules although it may not
+    /// change anything.
     pub is_drawing: bool,
-    /// True in handlers and properties, which may ask for the time and for crashes.
+    /// True in handlers and properties, which may read the clock and test whether nodes have crashed.
     pub sees_world: bool,
     /// True during `on_start`.
     pub is_starting: bool,
@@ -162,7 +163,7 @@ impl<'a, O: Observer> Run<'a, O> {
         }
     }
 
-    /// Takes steps from what is left.
+    /// Deducts steps from the event's budget, and fails if it is used up.
     pub fn spend(&mut self, steps: usize, spot: Spot) -> Checked<()> {
         self.left -= steps as i64;
         match self.left < 0 {
@@ -180,7 +181,8 @@ impl<'a, O: Observer> Run<'a, O> {
         }
     }
 
-    /// Bounds the stack where no call or bracket does: each call may open many blocks.
+    /// Runs a nested block, and fails beyond `NESTING_MAX` levels. The limit on calls and brackets alone
+    /// would not bound the stack, because each call may open many blocks.
     fn inside<T>(&mut self, run: impl FnOnce(&mut Self) -> Checked<T>) -> Checked<T> {
         if self.nesting == NESTING_MAX {
             return problem(Spot::default(), "too many calls in one another");
@@ -386,7 +388,8 @@ impl<'a, O: Observer> Run<'a, O> {
         Ok(value)
     }
 
-    /// An expression with operands that is no link of a chain.
+    /// Evaluates a compound expression, such as a list literal, that is not part of a chain of operators,
+    /// fields or subscripts.
     fn composed(&mut self, expression: &Expression) -> Checked<Value> {
         match expression {
             Expression::List(all) => self.made(all, Object::List),

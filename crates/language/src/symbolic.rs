@@ -33,13 +33,14 @@ thread_local! {
     static RECORD: RefCell<Option<Dependencies>> = const { RefCell::new(None) };
 }
 
-/// All that some code has learnt about symbolic numbers.
+/// The ways in which the behaviour of some code has depended on symbolic numbers.
 #[derive(Default)]
 #[non_exhaustive]
 pub struct Dependencies {
     /// The code has tested `term >= 0` for each of these.
     pub guards: Vec<Term>,
-    /// The code has used the exact values of these: in a text, as an index, in a product of two.
+    /// The terms whose exact values the code has used: in a string, as an index, or in a product of two
+    /// symbolic numbers.
     pub exact: Vec<Term>,
     /// The least and the greatest delay of each call of `set_timer`.
     pub delays: Vec<[Term; 2]>,
@@ -76,12 +77,12 @@ impl Value {
         Some((number.term.clone(), number.value))
     }
 
-    /// The same for any number.
+    /// The term and the current value of any number, symbolic or plain.
     fn as_term(&self) -> Option<(Term, i64)> {
         self.as_symbolic().or_else(|| self.number().map(|number| (Term::constant(number), number)))
     }
 
-    /// The present value of a symbolic number, on which the caller now depends.
+    /// The current value of a symbolic number. Records that the code depends on this exact value.
     #[cold]
     pub(crate) fn exact(&self) -> Option<i64> {
         let (term, value) = self.as_symbolic()?;

@@ -1,4 +1,5 @@
-//! Words of a text: names, numbers, texts, marks, and the beginnings and ends of indented blocks.
+//! The lexer. It splits source code into tokens: names, numbers, strings, punctuation, and the beginnings and
+//! ends of indented blocks.
 
 use std::sync::Arc;
 
@@ -6,7 +7,7 @@ use crate::format::Format;
 use crate::problem::{Checked, Problem, Spot, problem};
 use stdx::{Phrase, phrase};
 
-/// A word.
+/// A token of source code.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Token {
     Name(Arc<str>),
@@ -17,9 +18,9 @@ pub(crate) enum Token {
     FormatStart,
     Format(Format),
     FormatEnd,
-    /// Something that is no word.
+    /// Characters that form no valid token, with the error to report.
     Bad(Box<Problem>),
-    /// The end of a line that says something.
+    /// The end of a line that contains code.
     Line,
     /// A block begins.
     Indent,
@@ -28,18 +29,19 @@ pub(crate) enum Token {
     End,
 }
 
-/// All marks, longer ones before their beginnings.
+/// All operators and punctuation marks. Each comes before any of its prefixes, so that the longest matches
+/// first.
 const MARKS: [&str; 46] = [
     ";", "...", "~", "**=", "//=", "<<=", ">>=", "**", "//", "<<", ">>", "==", "!=", "<=", ">=",
     "+=", "-=", "*=", "/=", "%=", "|=", "&=", "^=", "->", ":=", "(", ")", "[", "]", "{", "}", ",",
     ":", ".", "=", "+", "-", "*", "/", "%", "<", ">", "|", "&", "^", "@",
 ];
 
-/// The most f-strings in one another.
+/// The maximum nesting depth of f-strings.
 const FORMATS_MAX: u32 = 4;
 
 impl Token {
-    /// The word as it stands in a sentence.
+    /// The token as an error message names it.
     pub fn shown(&self) -> Phrase {
         match self {
             Token::Name(name) => phrase!("“{0}”", name),
@@ -56,14 +58,14 @@ impl Token {
     }
 }
 
-/// Splits a text into words, each with its place.
+/// Splits source code into tokens, each with its position.
 pub(crate) fn split(source: &str) -> Vec<(Token, Spot)> {
     let mut splitter = Splitter::new(source, Spot { line: 1, column: 1 });
     splitter.all();
     splitter.found
 }
 
-/// The place after the first word of a text that begins at `spot`.
+/// The position after the first token of `text`, which begins at `spot`.
 pub(crate) fn word_end(text: &str, spot: Spot) -> Option<Spot> {
     let mut splitter = Splitter::new(text, spot);
     splitter.word(text.chars().next()?).ok()?;
@@ -106,7 +108,8 @@ impl<'a> Splitter<'a> {
                 }
             } else if let Err(problem) = self.word(next) {
                 self.found.push((Token::Bad(problem), spot));
-                // An unclosed text has swallowed the closing brackets of its line.
+                // An unterminated string has consumed the closing brackets of its line, so no bracket counts
+                // as open after it.
                 self.brackets = if self.rest.starts_with('\n') { 0 } else { brackets };
                 if self.rest.len() == rest.len() {
                     self.take(next.len_utf8());
@@ -120,7 +123,8 @@ impl<'a> Splitter<'a> {
         self.found.push((Token::End, self.spot));
     }
 
-    /// True before a line that cannot be inside brackets, so that an unclosed one hides little.
+    /// True if the next line cannot be a continuation inside brackets. This limits how much code an unclosed
+    /// bracket swallows.
     fn begins_statement(&self) -> bool {
         let line = self.rest.trim_start_matches(' ');
         // No name can follow a value, unless it is one of these words.
@@ -255,7 +259,7 @@ impl<'a> Splitter<'a> {
         }
     }
 
-    /// Reads the blanks before the first word of a line; lines without a word have none.
+    /// Reads the indentation before the first token of a line. Lines without a token are ignored.
     fn indentation(&mut self) {
         loop {
             let blanks = self.take_while(|c| c == ' ').len() as u32;
@@ -289,7 +293,8 @@ impl<'a> Splitter<'a> {
         }
     }
 
-    /// Only the first such line is reported: those after it mostly follow its example.
+    /// Reports an indentation error. Only the first is reported, because later lines usually repeat the same
+    /// mistake.
     fn misindented(&mut self, text: &str) {
         let text = if std::mem::replace(&mut self.is_misindented, true) { "" } else { text }.into();
         self.found.push((Token::Bad(Box::new(Problem { spot: self.spot, text })), self.spot));
@@ -317,10 +322,11 @@ impl<'a> Splitter<'a> {
         }
     }
 
-    /// Reads a text from its quotation mark on. With `braces`, returns what follows the last value.
+    /// Reads a string literal, starting at its quotation mark. For an f-string, which has `braces`, returns
+    /// only the text after the last replacement field.
     fn text(&mut self, spot: Spot, braces: Option<[char; 2]>) -> Checked<Arc<str>> {
         let long = self.rest[..1].repeat(3);
-        // The text is read to its end in any case, or its rest would be taken for code.
+        // The string is read to its end even after an error, or the rest of it would be parsed as code.
         let mut outcome = Ok(());
         let end = if self.rest.starts_with(&long) { long.as_str() } else { &long[..1] };
         self.take(end.len());

@@ -21,7 +21,8 @@ pub use printer::abridged;
 use recorder::Recorder;
 use stdx::Phrase;
 
-/// Of a longer trace the first and the last half of so many lines stay, and the first visit of each line.
+/// The line limit of a trace. A longer trace keeps its first and last `LINES_MAX / 2` executed lines, and the
+/// first execution of each source line.
 pub const LINES_MAX: usize = 5_000;
 /// The most effects of a trace.
 pub const EFFECTS_MAX: usize = 5_000;
@@ -37,9 +38,10 @@ pub type Variable = (Arc<str>, String);
 pub struct Trace {
     /// The function's name; empty if none ran.
     pub name: Arc<str>,
-    /// In the order in which they began: a call comes before the lines of its function.
+    /// The executed lines, in the order in which they began: a call comes before the lines of the called
+    /// function.
     pub lines: Vec<Line>,
-    /// Those of all lines, in order; none if the function did not run to its end.
+    /// The effects of all lines, in order; empty if the function did not run to its end.
     pub effects: Vec<LineEffect>,
     /// True if a limit has left out lines, values, effects or changes.
     pub is_abridged: bool,
@@ -53,7 +55,7 @@ pub struct Line {
     pub line: u32,
     /// Its last line.
     pub end_line: u32,
-    /// The number of calls around it.
+    /// The call depth at which the line ran.
     pub depth: usize,
     /// The number of executed lines that are left out before it.
     pub skipped: usize,
@@ -65,9 +67,10 @@ pub struct Line {
     pub value: Option<String>,
     /// The arguments, or the variables that it set.
     pub variables: Vec<Variable>,
-    /// The variables that decided `all` or `any`; at a `return` or a failure, those of the loops around too.
+    /// The variable values that decided `all` or `any`. At a `return` or a failure, this includes the
+    /// variables of the enclosing loops.
     pub witnesses: Vec<Variable>,
-    /// In the order of the source. None overlaps another.
+    /// The conditions that the line evaluated, in source order. None overlaps another.
     pub conditions: Vec<Condition>,
     /// The first lines of the functions that it called.
     pub calls: Vec<u32>,
@@ -75,7 +78,7 @@ pub struct Line {
     pub rules: Vec<(u8, bool)>,
     /// The fields and history variables that it changed.
     pub changes: Vec<Change>,
-    /// What it asked of the world.
+    /// The line's effects, such as sent messages and set timers.
     pub effects: Vec<LineEffect>,
     /// Why it failed.
     pub error: Option<Phrase>,
@@ -87,9 +90,9 @@ pub struct Line {
 pub struct Condition {
     /// Its first character.
     pub start: Spot,
-    /// The place after its last one.
+    /// The position after the condition's last character.
     pub end: Spot,
-    /// Its truth.
+    /// Whether the condition was true.
     pub holds: bool,
     /// What is true of its operands, as in `1 ≤ 2`, or its value unless that is `True` or `False`.
     pub detail: Option<String>,
@@ -97,7 +100,7 @@ pub struct Condition {
     pub rule: Option<(u8, bool)>,
 }
 
-/// A field with another value.
+/// A change of a field's value.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Change {
@@ -131,7 +134,7 @@ pub struct Tracer {
 }
 
 impl Tracer {
-    /// For a program that was read from this source.
+    /// Creates a tracer for a program and the source code from which it was parsed.
     pub fn new(program: &Program, source: &str) -> Self {
         Tracer { layout: Layout::of(source), types: Inferred::of(program, true) }
     }
@@ -211,8 +214,8 @@ impl Tracer {
     }
 }
 
-/// The fields of a node among so many, and the history variables, with the names of [`Change`]. The values
-/// are not [`abridged`].
+/// The printed fields of a node in a cluster of `nodes` nodes, and the history variables, named as in
+/// [`Change`]. The values are not [`abridged`].
 pub fn fields(program: &Program, nodes: u16, node: &Node, ghost: Option<&Graph>) -> Vec<Variable> {
     let mut heap = crate::value::Heap::default();
     let roots = heap.load(node);

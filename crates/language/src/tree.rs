@@ -1,4 +1,4 @@
-//! The tree of a program. Names stand for places once it has been checked.
+//! The syntax tree of a program. After name resolution, each name refers to a variable or constant by index.
 
 use std::iter::once;
 use std::sync::Arc;
@@ -7,7 +7,7 @@ use crate::format::Format;
 use crate::problem::Spot;
 use crate::value::Value;
 
-/// A name in a function: a place of its own, or a number that the whole program knows.
+/// A name used in a function, which resolves to a local variable or to a constant of the program.
 #[derive(Clone, Debug)]
 pub(crate) struct Name {
     pub text: Arc<str>,
@@ -59,7 +59,7 @@ pub(crate) enum Comparison {
     GreaterOrEqual,
     In,
     NotIn,
-    /// Only before `None`, `True` or `False`.
+    /// The operator `is`, which is allowed only before `None`, `True` or `False`.
     Is,
     IsNot,
 }
@@ -91,7 +91,7 @@ pub(crate) enum Expression {
     Call(Call),
     Method(Box<Expression>, Method, Vec<Expression>, Spot),
     Comprehension(Box<Comprehension>),
-    /// A history variable, by its place.
+    /// A history variable, by its index.
     Ghost(Field),
     /// `a < b < c`.
     Comparisons(Box<Expression>, Vec<(Comparison, Expression, Spot)>),
@@ -130,7 +130,7 @@ pub(crate) enum Callee {
     /// An instance of a dataclass that declares no message is made.
     Record(u16),
     Builtin(Builtin),
-    /// A rule is asked for, by its number.
+    /// Tests whether the rule with this index is enabled.
     Rule(u8),
     /// A timer is set or stopped, by its number.
     SetTimer(u8),
@@ -147,7 +147,7 @@ pub(crate) enum Shape {
     Dict,
     /// Its values go into a function, one by one: `any(… for … in …)`.
     Into(Builtin),
-    /// In round brackets, as the first argument of a call that goes through it.
+    /// A generator expression in parentheses, as the first argument of a call that iterates over it.
     Generator,
 }
 
@@ -179,7 +179,7 @@ pub(crate) enum Target {
     Many(Vec<Target>, Spot),
     Ghost(Field),
     Slice(Expression, Ends, Spot),
-    /// `*rest`, among many.
+    /// A starred target `*rest` in an unpacking assignment.
     Rest(Name),
     /// `a = b = value`.
     Each(Vec<Target>),
@@ -220,9 +220,9 @@ pub(crate) struct Function {
     pub name: Arc<str>,
     pub spot: Spot,
     pub inputs: Vec<Name>,
-    /// The values of the last inputs, where a call leaves them out.
+    /// The default values of the last parameters.
     pub defaults: Vec<Expression>,
-    /// The names before `:=`.
+    /// The names that `:=` assigns in the function.
     pub bound: Vec<Name>,
     pub about: Option<Arc<str>>,
     pub body: Block,
@@ -284,7 +284,8 @@ words!(
 );
 
 impl Builtin {
-    /// True if the first release lacks it, so that a source may use its name for something else.
+    /// True if the language's first release lacks this built-in function, so that a source may use its name
+    /// for something else.
     pub(crate) fn is_extension(self) -> bool {
         self as u8 > Builtin::Random as u8
     }
@@ -319,7 +320,7 @@ impl Name {
 }
 
 impl Target {
-    /// The single targets that it consists of.
+    /// The individual targets that this target consists of, with nested ones flattened.
     pub fn leaves(&self) -> Vec<&Target> {
         match self {
             Target::Many(all, _) | Target::Each(all) => all.iter().flat_map(Self::leaves).collect(),
@@ -327,7 +328,7 @@ impl Target {
         }
     }
 
-    /// The variable that a single target is.
+    /// The variable's name, if this target is a single variable.
     pub fn name(&self) -> Option<&Name> {
         match self {
             Target::Name(name) | Target::Rest(name) => Some(name),
@@ -337,7 +338,7 @@ impl Target {
 }
 
 impl Method {
-    /// True if the first release lacks it.
+    /// True if the language's first release lacks this method.
     pub(crate) fn is_extension(self) -> bool {
         self as u8 > Method::Values as u8
     }
@@ -349,7 +350,7 @@ impl Method {
 }
 
 impl Expression {
-    /// The place of the expression, as near as it is known.
+    /// The expression's position in the source, as precisely as it is known.
     pub fn spot(&self) -> Spot {
         match self {
             Expression::Name(name) | Expression::Walrus(name, _) | Expression::Lambda(name, _) => {
@@ -434,7 +435,7 @@ impl Expression {
         }
     }
 
-    /// The comprehension that it is, if that is a generator.
+    /// The expression's comprehension, if it is a generator expression.
     pub fn generator(&self) -> Option<&Comprehension> {
         match self {
             Expression::Comprehension(it) if it.shape == Shape::Generator => Some(it),

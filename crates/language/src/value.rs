@@ -20,7 +20,7 @@ pub enum Value {
     /// `None`.
     #[default]
     None,
-    /// `True` or `False`; a number in all that numbers do.
+    /// `True` or `False`. As in Python, it acts as 1 or 0 wherever a number is expected.
     Bool(bool),
     /// A whole number.
     Int(i64),
@@ -47,7 +47,7 @@ pub enum Object {
     /// A node, a message or an instance of a dataclass: the number of its kind, and its fields. A frozen set
     /// has this form too; see [`Object::is_set`].
     Record(u16, Vec<Value>),
-    /// Numbers from the first on, below the second, by steps of the third.
+    /// A range, as its start, its exclusive end and its step.
     Range(i64, i64, i64),
 }
 
@@ -260,7 +260,7 @@ impl Heap {
         held
     }
 
-    /// An object, and the number from which the objects in it count.
+    /// Returns an object, and the base to add to the object numbers stored in it.
     pub fn shared(&self, number: u32) -> (&Arc<Object>, u32) {
         let held = self.read(number);
         (&held.object, held.base)
@@ -309,7 +309,7 @@ impl Heap {
         self.work.replace(work)
     }
 
-    /// The values at all places of an object.
+    /// All values in an object, in order.
     pub fn members(&self, number: u32) -> Vec<Value> {
         (0..self.object(number).len()).map(|place| self.at(number, place)).collect()
     }
@@ -330,7 +330,7 @@ impl Heap {
         &self.read(number).object
     }
 
-    /// The value at a place of an object that has places.
+    /// The value at an index of an object.
     pub fn at(&self, number: u32, place: usize) -> Value {
         let held = self.read(number);
         match &*held.object {
@@ -344,7 +344,7 @@ impl Heap {
         }
     }
 
-    /// The entry at a place of a dictionary.
+    /// The key and value at an index of a dictionary.
     pub fn pair(&self, number: u32, place: usize) -> (Value, Value) {
         let held = self.read(number);
         match &*held.object {
@@ -356,7 +356,7 @@ impl Heap {
         }
     }
 
-    /// An object to be changed; the numbers in it are those of the heap.
+    /// Returns an object for mutation, with the object numbers in it converted to heap numbers.
     pub fn change(&mut self, number: u32) -> &mut Object {
         self.read(number);
         let held = &mut self.held[number as usize];
@@ -464,7 +464,7 @@ impl Value {
         }
     }
 
-    /// The number that it is, where it is one; truth values are 0 and 1, as in Python.
+    /// The value as an integer, if it is a number. Booleans are 0 and 1, as in Python.
     pub fn number(&self) -> Option<i64> {
         match self {
             Value::Bool(value) => Some(i64::from(*value)),

@@ -18,7 +18,7 @@ const OPERATOR_WORK: u64 = 1;
 pub(crate) const DEPTH_MAX: u32 = 30;
 
 impl<O: Observer> Run<'_, O> {
-    /// The kind of a value, for a sentence.
+    /// The name of a value's type, for error messages.
     pub fn kind(&self, value: &Value) -> &'static str {
         match value {
             Value::None => "None",
@@ -106,7 +106,8 @@ impl<O: Observer> Run<'_, O> {
         Ok(true)
     }
 
-    /// `<`. Sets are in order where one is part of the other; that sorts nothing, so `sorts` refuses them.
+    /// Python's `<`. For sets it tests for a proper subset. That is only a partial order, so sets are
+    /// rejected if `sorts` is true.
     pub fn less(
         &mut self,
         one: &Value,
@@ -205,7 +206,8 @@ impl<O: Observer> Run<'_, O> {
             Comparison::Different => !self.equals(one, other, spot, 0)?,
             Comparison::Less => self.less(one, other, spot, 0, false)?,
             Comparison::Greater => self.less(other, one, spot, 0, false)?,
-            // A test for equality would be a second guard.
+            // For symbolic numbers, `a <= b` is computed as `not b < a`, because a separate test for equality
+            // would record a second guard.
             Comparison::LessOrEqual if symbolic::is_either(one, other) => {
                 !self.less(other, one, spot, 0, false)?
             }
@@ -268,7 +270,7 @@ impl<O: Observer> Run<'_, O> {
         }
     }
 
-    /// An operator between two values; nothing that is there changes.
+    /// Applies a binary operator, without changing its operands.
     pub fn binary(
         &mut self,
         operator: Operator,
@@ -394,7 +396,7 @@ impl<O: Observer> Run<'_, O> {
                     format!("expected an exponent or shift of at least 0, found {other}"),
                 );
             }
-            // Beyond 64 only the parity of the exponent can matter.
+            // An exponent above 64 overflows unless the base is 0, 1 or -1, and then only its parity matters.
             Operator::Power => one.checked_pow(other.min(64 + other % 2) as u32),
             Operator::ShiftLeft => (i128::from(one) << other.min(64)).try_into().ok(),
             Operator::ShiftRight => Some(one >> other.min(63)),
@@ -464,7 +466,7 @@ impl<O: Observer> Run<'_, O> {
 
     /// A copy of an object, but not of those in it.
     pub fn copy(&mut self, number: u32) -> Value {
-        // Asked for as if it were to change, it holds numbers of the heap.
+        // `change` converts the object numbers in the object to heap numbers, which the copy needs.
         let object = self.heap.change(number).clone();
         self.heap.make(object)
     }

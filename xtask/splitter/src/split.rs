@@ -1,22 +1,22 @@
-//! Takes a module apart, so that a page loads what it shows and nothing of the rest: a core, a module
-//! for each protocol's own code, and modules for what is not needed at first.
+//! Splits a WebAssembly module, so that a page loads only what it shows: a core, a module for each protocol's
+//! own code, and modules for what is not needed at first.
 //!
-//! The core knows protocols only through the registry: it reaches their code through the functions and
-//! tables of methods that are named there, and in no other way. So whatever is reachable only
-//! from there moves into modules, one for each protocol. Such a module imports the core's memory, table,
-//! stack pointer and the functions it calls, and writes its own functions into the same places of the
-//! table when it is instantiated. Until then those places are empty, and the core never calls them: it
-//! asks for the protocol first.
+//! The core knows protocols only through the registry: it reaches their code only through the functions and
+//! vtables that are named there. So whatever is reachable only from there moves into modules, one for each
+//! protocol. Such a module imports the core's memory, table, stack pointer and the functions it calls, and
+//! writes its own functions into their original table slots when it is instantiated. Until then those slots
+//! are empty, and the core never calls them: it requests the protocol first.
 //!
-//! A [`Part`] is made of exported functions and what only they reach. In the core such an export is
-//! left as a call through the table, to a place that at first holds a function which throws, so that
-//! the page can fetch the part and ask again. Nothing has happened by then.
+//! A [`Part`] consists of exported functions and everything that only they reach. In the core, such an export
+//! becomes an indirect call to a table slot that initially holds a function which throws, so that the page
+//! can fetch the part and retry. The failed call has had no effect.
 //!
-//! Static values go with the code that alone refers to them: the words of a protocol's descriptor, above
-//! all. They keep their addresses.
+//! Static values move with the code that alone refers to them, above all the strings of a protocol's
+//! descriptor. They keep their addresses.
 //!
-//! All this is done to what the linker wrote, before anything else changes it: the linker says which number
-//! in code and data stands for which function or value. wasm-bindgen and wasm-opt then get the modules.
+//! All this is done to the linker's output before anything else changes it, because the linker's relocations
+//! say which number in code and data stands for which function or value. wasm-bindgen and wasm-opt then
+//! process the modules.
 
 mod linked;
 mod owned;
@@ -47,10 +47,11 @@ pub struct Split {
     pub others: BTreeMap<String, Vec<u8>>,
 }
 
-/// Takes apart what the linker wrote.
+/// Splits the linker's output into the core and the lazily loaded modules.
 ///
 /// # Errors
-/// The module is not as compiler and linker write it, or lacks the registry or an export.
+/// The module does not have the form that the compiler and linker produce, or lacks the registry or an
+/// export.
 pub fn split(module: &[u8], parts: &[Part]) -> Result<Split> {
     let linked = Linked::read(module)?;
     let registry = Registry::read(&linked)?;
@@ -65,17 +66,19 @@ pub fn split(module: &[u8], parts: &[Part]) -> Result<Split> {
     Ok(Split { core: write::core(&linked, &owned, &late)?, others })
 }
 
-/// Says what taking a module apart puts where, or how it gets there: see [`report::report`].
+/// Reports which module each function and value goes into, or how a module reaches a function: see
+/// [`report::report`].
 ///
 /// # Errors
-/// As of [`split`]; nothing has that name.
+/// The same as for [`split`], or nothing has the name in the question.
 pub fn report(module: &[u8], parts: &[Part], question: Option<&Question<'_>>) -> Result<String> {
     let linked = Linked::read(module)?;
     let reached = linked.reached(&Registry::read(&linked)?, parts)?;
     report::report(&linked, &reached, question)
 }
 
-/// True if a line of the generated types tells of what the core exports for other modules alone.
+/// True if a line of the generated TypeScript declarations describes an export that the core has only for the
+/// other modules.
 pub fn is_for_modules(line: &str) -> bool {
     let name =
         line.trim_start().trim_start_matches("export const ").trim_start_matches("readonly ");

@@ -1,6 +1,6 @@
 // Tells the service worker of VERSION which files this page has used, so that they are kept for offline use.
 
-/** The worker's own files must not take the line from the first run. */
+/** Waits until the first run is drawn, so that the service worker's downloads do not compete with it for bandwidth. */
 async function firstRunDrawn() {
   const poster = document.getElementById("poster");
   if (!poster?.parentNode) return;
@@ -13,7 +13,7 @@ async function firstRunDrawn() {
 async function report() {
   await firstRunDrawn();
   const registration = await navigator.serviceWorker.register(new URL("sw.js", import.meta.url));
-  // A browser under automation may block workers this way.
+  // A browser under test automation may block service workers by returning no registration.
   if (!registration) return;
   // The worker sees later requests itself, but not those made before it took over.
   const used = [];

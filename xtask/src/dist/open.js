@@ -9,7 +9,7 @@
     history.replaceState(null, "", address);
     document.querySelector("base")?.remove();
   } catch {
-    // A sandbox keeps its address.
+    // A sandboxed page may not rewrite its address, so it navigates instead.
     location.replace(address);
   }
 }

@@ -12,12 +12,13 @@ pub const OPEN: (&str, &str) = ("open.js", include_str!("open.js"));
 /// A language of the pages.
 #[derive(Clone, Copy)]
 pub struct Language {
-    /// The key of its words in an entry.
+    /// The key of this language's texts in an entry of the list of scenarios or lessons.
     key: &'static str,
     tag: &'static str,
     /// The folder of its pages.
     prefix: &'static str,
-    /// The end of the playground's query. An English page leaves the choice to its reader.
+    /// The suffix of the playground's query string that selects this language. It is empty for English, which
+    /// leaves the choice to the reader.
     query: &'static str,
 }
 
@@ -62,7 +63,7 @@ impl Kind {
 
 pub struct Page<'a> {
     pub kind: Kind,
-    /// From the list of scenarios or of lessons.
+    /// The page's entry in the list of scenarios or of lessons.
     pub entry: &'a Value,
     pub language: Language,
 }
@@ -87,7 +88,8 @@ impl Page<'_> {
     pub fn html(&self, main: &str, site: Option<&str>, has_picture: bool) -> Result<String> {
         let (own, about) = (self.folder(), self.words("about"));
         let mut title = self.words("title");
-        // The names of groups are English.
+        // Only an English title gets the name of its protocol or chapter, because those names are not
+        // translated.
         if self.language.key == "en" {
             title += &format!(" · {}", self.text(self.kind.group()));
         }
@@ -108,7 +110,7 @@ impl Page<'_> {
                 ));
             }
         }
-        // A crawler takes a relative address from the page's own, whatever its base.
+        // A crawler resolves a relative address against the page's own address, and ignores its `<base>`.
         let picture = format!("{}{PICTURE}", if site.is_some() { &address } else { "" });
         head.extend(preview(&title, &about, has_picture.then_some(&picture)));
         let query = format!("{}={}{}", self.kind.parameter(), self.text("id"), self.language.query);
@@ -162,7 +164,7 @@ fn property(name: &str, value: &str) -> String {
     format!(r#"<meta property="og:{name}" content="{value}">"#)
 }
 
-/// In place of the landing run's poster; www/first.js fills it.
+/// The markup that replaces the poster of the front page's run; www/first.js fills it.
 const EMPTY_POSTER: &str = r#"<div class="poster-words">
         <p class="poster-title"></p>
         <div class="poster-caption"><p class="sentence-words"></p></div>

@@ -4,26 +4,33 @@
 
 /** The folder that this file lies in, which may be any. */
 const ROOT = new URL("./", self.location.href);
-/** Others of this origin have caches, too, and some of them are playgrounds. */
+/**
+ * The prefix of this site's cache names. Other applications on this origin have caches too, and some may be other
+ * playgrounds.
+ */
 const MINE = `consensus-playground ${ROOT.pathname} `;
 const CACHE = MINE + VERSION;
 /** The names, without a folder, of offline copies that visitors stored with version 0.1.0. */
 const FORMER = /^consensus-playground-[0-9a-f]{16}$/;
 
-/** An entry of a cache whose user has not asked for all files. */
+/** The key of a marker entry, which a cache has if its user has not asked for all files. */
 const PARTIAL = new URL("partial", ROOT);
-/** A page that has been kept waits this long for a newer one. */
+/** How long to wait for a newer page from the network before answering with the cached one. */
 const PATIENCE_MS = 3000;
 const DOWNLOADS_AT_ONCE = 8;
 
 self.addEventListener("install", (event) => event.waitUntil(install()));
 
-/** Keeps what was kept of the former version, or nothing: during an upload, files may be missing or cut off. */
+/**
+ * Caches this version's copies of the files that were cached for the former version. If one fails it caches nothing,
+ * because during an upload files may be missing or truncated.
+ */
 async function install() {
   const former = (await ownCaches()).at(-1);
   const cache = await caches.open(CACHE);
   try {
-    // Nothing is asked for that is not there yet: a cache would remember that it was not.
+    // The pages are fetched first, to check that this version is online. An HTTP cache would remember a request for a
+    // file that is still missing.
     await keepAll(PAGES, "no-cache");
     const kept = former ? (await (await caches.open(former)).keys()).map(({ url }) => url) : [PARTIAL.href];
     const names = new Set(kept.map(lastingName));
@@ -37,7 +44,7 @@ async function install() {
     await caches.delete(CACHE);
     throw error;
   }
-  // A page that is open asks for files of its own version by that one's name: two of them never mix.
+  // Taking over at once is safe: an open page requests files from its own version's folder, so two versions never mix.
   await self.skipWaiting();
 }
 
@@ -53,10 +60,16 @@ const pathOf = (address) =>
     .replace(/[?#].*$/, "")
     .replace(/(^|\/)$/, "$1index.html");
 
-/** Undefined for a path that is no file of this version. @param {string} path @returns {number | undefined} */
+/**
+ * The expected length of a file in bytes; undefined if the path is not a file of this version.
+ * @param {string} path @returns {number | undefined}
+ */
 const lengthOf = (path) => (path.startsWith(`${VERSION}/`) ? FILES[path.slice(VERSION.length + 1)] : undefined);
 
-/** Fetches the files that are not kept yet. @param {string[]} addresses @param {RequestCache} mode */
+/**
+ * Fetches and caches those of the files that are not cached yet.
+ * @param {string[]} addresses @param {RequestCache} mode
+ */
 async function keepAll(addresses, mode) {
   const cache = await caches.open(CACHE);
   const waiting = addresses.map((address) => new URL(address, ROOT).href);
@@ -71,7 +84,10 @@ async function keepAll(addresses, mode) {
   if (failure) throw failure.reason;
 }
 
-/** Keeps an answer if it is the whole file of this version. @param {string} path @param {Response} answer */
+/**
+ * Caches a response if it is the complete file of this version, and throws otherwise.
+ * @param {string} path @param {Response} answer
+ */
 async function keep(path, answer) {
   const content = await answer.arrayBuffer();
   const isRight = PAGES.includes(path)
@@ -98,12 +114,15 @@ async function ownCaches() {
 self.addEventListener("activate", (event) => event.waitUntil(activate()));
 
 async function activate() {
-  // Pages of the version before may still be open; those of others hardly.
+  // The previous version's cache is kept, because its pages may still be open. Older ones are deleted.
   await Promise.all((await ownCaches()).slice(0, -1).map((name) => caches.delete(name)));
   await self.clients.claim();
 }
 
-/** The reports of pages, which are worked off one by one, so that no file is fetched twice. */
+/**
+ * A queue of the pages' reports of the files that they used. They are processed one at a time, so that no file is
+ * fetched twice.
+ */
 let reports = Promise.resolve();
 
 self.addEventListener("message", (event) => {
@@ -143,7 +162,8 @@ async function answer(event) {
   // The browser's own cache may hold an older page than the kept one.
   const fetched = kept ? fetch(request, { cache: "no-cache" }) : fetch(request);
   if (kept) {
-    // A kept page may need files that were never kept, and that have left the server since.
+    // A fresh page is preferred, because a cached one may need files that were never cached and are no longer on the
+    // server.
     const late = new Promise((resolve) => setTimeout(resolve, PATIENCE_MS, kept));
     return Promise.race([fetched.then((fresh) => (fresh.status >= 400 ? kept : fresh)).catch(() => kept), late]);
   }

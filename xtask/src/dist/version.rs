@@ -1,6 +1,7 @@
-//! A version of the site: all that its pages fetch lies in one folder that is called by it. So a page finds
-//! the parts that it was made with or none, whatever is being put up or kept in a cache, and never those of
-//! another version. Pages, and what others name in theirs, keep their addresses and lead there.
+//! A version of the site: everything that its pages fetch lies in one folder named after the version. So
+//! during an upload or with a stale cache, a page gets either the files that it was built with or none, and
+//! never those of another version. Pages, and the scripts that third-party pages load, keep fixed addresses
+//! and refer to that folder.
 
 use anyhow::{Result, bail};
 use serde_json::{Map, Value};
@@ -11,10 +12,12 @@ use super::Files;
 const WORKER: &str = include_str!("sw.js");
 const OFFLINE: &str = include_str!("offline.js");
 const ENTRY: &str = include_str!("entry.js");
-/// Stays outside the folder of the version, since it waits for that folder.
+/// The path of the script that waits for the version's folder to appear, and must therefore stay outside that
+/// folder.
 const REFRESH: &str = "pkg/page/refresh.js";
 
-/// Scripts that others name in their pages, with what programs import from them.
+/// The scripts that third-party pages load from fixed addresses, each with the code that re-exports its
+/// names.
 const ENTRIES: [(&str, &str); 2] = [
     ("auto.js", ""),
     ("element.js", "export const { ConsensusPlayground, NAME, define } = there;\n"),
@@ -36,7 +39,8 @@ pub fn bind(parts: Files, pages: &[(&str, String)]) -> Result<Files> {
         let mut text = text
             .replace(&package, &format!("\"{up}{version}/pkg/"))
             .replace(&format!("{version}/{REFRESH}"), REFRESH);
-        // The only page in a folder is the frame, which is part of somebody else's page.
+        // Only top-level pages get offline support. The only page in a subfolder is the frame, which is
+        // embedded in somebody else's page.
         if up.is_empty() {
             let script = "  <script type=\"module\" src=\"offline.js\"></script>\n</body>";
             text = text.replace("</body>", script);
@@ -49,11 +53,12 @@ pub fn bind(parts: Files, pages: &[(&str, String)]) -> Result<Files> {
     }
     files.insert("offline.js".to_owned(), OFFLINE.replace("VERSION", &version).into_bytes());
     if let Some(script) = parts.get(REFRESH) {
-        // The service worker keeps only what names its version.
+        // The version is added as a comment, because the service worker caches a file outside the version's
+        // folder only if it contains the version.
         files.insert(REFRESH.to_owned(), [format!("// {version}\n").as_bytes(), script].concat());
     }
     let names: Vec<&String> = files.keys().collect();
-    // A poster only bridges a download, so offline use needs none.
+    // A poster is shown only while files download, so offline use needs none.
     let kept = parts.iter().filter(|(path, _)| !path.starts_with("posters/"));
     let lengths: Map<String, Value> =
         kept.map(|(path, content)| (path.clone(), content.len().into())).collect();
@@ -66,7 +71,7 @@ pub fn bind(parts: Files, pages: &[(&str, String)]) -> Result<Files> {
     // Tells an open page why its folder is gone (www/lib/build.js).
     files.insert("build.txt".to_owned(), format!("{version}\n").into_bytes());
     if let Some(loader) = parts.get("pkg/embed/loader.js") {
-        // It names `auto.js` beside itself, and nothing else.
+        // The loader can be copied unchanged, because it refers only to the `auto.js` beside it.
         files.insert("pkg/embed/loader.js".to_owned(), loader.clone());
     }
     files.extend(parts.into_iter().map(|(path, content)| (format!("{version}/{path}"), content)));

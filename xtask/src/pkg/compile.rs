@@ -29,8 +29,8 @@ pub fn make(project: &Project, remap: &Remap) -> Result<Files> {
     let [glue, types @ ..] = GLUE;
     files.insert(glue.to_owned(), shell.read_binary_file(out.join(glue))?);
 
-    // They lie beside the one page that loads them, since every module at the top is taken for a part of the
-    // core.
+    // The trace readers go beside the one page that loads them, because every module at the top of pkg/ is
+    // taken for a part of the core.
     let module = files.remove(TRACES[1]).context("the module of crates/traces is missing")?;
     let contents = [shell.read_binary_file(out.join(TRACES[0]))?, module];
     let mut traces =
@@ -73,8 +73,8 @@ pub fn lint(project: &Project) -> Result<()> {
 
 /// Compiles the libraries for the browser.
 fn compile(project: &Project, remap: &Remap) -> Result<()> {
-    // Only the newer form of symbols says which types a generic function is for. Relocations tell which
-    // number is an address: the module is taken apart by them.
+    // Only the newer symbol mangling says for which types a generic function was instantiated. Relocations
+    // say which numbers are addresses, which the splitter needs to take the module apart.
     let flags = [
         "-Csymbol-mangling-version=v0",
         "-Clink-arg=--emit-relocs",
@@ -96,7 +96,8 @@ pub fn cargo_for_browser(
     command: &[&str],
     flags: &[&str],
 ) -> Result<()> {
-    // Set here, flags from the user's environment or configuration cannot change the bytes.
+    // The flags are set here, so that flags from the user's environment or configuration cannot change the
+    // output.
     let flags = format!("{}\x1f{}", remap.encoded_rustflags()?, flags.join("\x1f"));
     cmd!(project.shell, "cargo {command...} --lib --target {WASM} --locked")
         .env("CARGO_ENCODED_RUSTFLAGS", flags)
@@ -105,7 +106,7 @@ pub fn cargo_for_browser(
     Ok(())
 }
 
-/// The modules in a folder, smaller and faster.
+/// Optimises the WebAssembly modules in a folder for size and speed, and returns them.
 fn optimised(project: &Project, folder: &Path) -> Result<Files> {
     let shell = &project.shell;
     let mut paths = shell.read_dir(folder)?;

@@ -40,8 +40,9 @@ pub fn files(project: &Project) -> Result<Files> {
     Ok(files)
 }
 
-/// It leaves out what neither the binary nor its page reads: the element for bundlers, types and examples.
-/// The library has the lessons already.
+/// The Cargo.toml of one of these crates. It excludes what neither the binary nor its page reads: the element
+/// for bundlers, type declarations and example modules. It also excludes the lessons, which the library
+/// already has.
 fn manifest(name: &str, title: &str) -> String {
     format!(
         r#"# Written by `cargo xtask update`; do not edit.

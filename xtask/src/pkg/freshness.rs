@@ -34,7 +34,8 @@ const RECIPE: &[&str] = &[
     ":!*/tests.rs",
 ];
 
-/// Clippy keeps a file's tests at its end, so they do not move the lines that panic messages name.
+/// The start of a file's inline tests, which the checksum ignores. Clippy requires them to be at the end of
+/// the file, so changing them does not move the line numbers in panic messages.
 const INLINE_TESTS: &str = "\n#[cfg(test)]\nmod tests {";
 
 /// Derives the lists of subjects and bundles the page again, and compares the checksum of the compiled files.
@@ -83,7 +84,7 @@ pub fn list_of_sources(project: &Project, candidates: &Files) -> Result<Vec<u8>>
             let path = std::fs::canonicalize(path)?;
             let Ok(name) = path.strip_prefix(&root) else { continue };
             let name = name.to_string_lossy().replace('\\', "/");
-            // The files of pkg/ that the compiler reads are results themselves.
+            // Files of pkg/ that the compiler reads are build outputs, so they do not count as sources.
             if !name.starts_with("pkg/") && !path.starts_with(&target) {
                 ensure!(
                     candidates.contains_key(&name),

@@ -12,10 +12,12 @@ use xshell::cmd;
 use super::crates::published;
 use crate::project::{Project, text};
 
-/// After five new crates, crates.io accepts one more from an account in this time.
+/// The wait before a retry. After five new crates, crates.io accepts one more from an account per this
+/// interval.
 const PAUSE: Duration = Duration::from_secs(10 * 60);
 
-/// The refusals that end by themselves: the rate limit, and an upload that the index does not list yet.
+/// Parts of the error messages for temporary failures: the rate limit, and an upload that the index does not
+/// list yet.
 const TEMPORARY: [&str; 2] = ["(status 429", "is already uploaded"];
 
 pub fn run(project: &Project) -> Result<()> {
@@ -30,7 +32,8 @@ pub fn run(project: &Project) -> Result<()> {
     Ok(())
 }
 
-/// Calls `upload` with the crates that are left until it returns no failure, or one that would come again.
+/// Calls `upload` with the crates that are still unpublished, until it succeeds or fails with an error that
+/// is not temporary.
 fn publish(
     mut left: Vec<&str>,
     mut upload: impl FnMut(&[&str]) -> Result<Option<String>>,

@@ -72,7 +72,7 @@ fn check_listings(project: &Project, programs: &Path) -> Result<()> {
     Ok(())
 }
 
-/// pip fetches the maturin that pyproject.toml names, into an environment of its own.
+/// Builds the wheel. pip installs the maturin that pyproject.toml names into an isolated environment.
 fn build(project: &Project, pip: &Path) -> Result<PathBuf> {
     let Project { shell, root, .. } = project;
     let out = project.target.join("xtask/wheel");
@@ -94,7 +94,7 @@ fn try_out(shell: &Shell, installed: &Path) -> Result<()> {
         shell.write_file(file, TASK.replace("my.count = 1", answer))?;
     }
     for (arguments, status, part) in USES {
-        // Without a PATH, it cannot lean on Rust or Node.
+        // PATH is emptied, to prove that the installed command needs neither Rust nor Node.
         let command = cmd!(shell, "{installed}").args(arguments.split(' ')).env("PATH", "");
         let output = command.ignore_status().output()?;
         let printed = String::from_utf8([output.stdout, output.stderr].concat())?;

@@ -8,7 +8,7 @@ use serde_json::{Map, Value};
 
 use super::Subject;
 
-/// The family of the editor's starting points.
+/// The name of the family of models that the editor offers as starting points.
 pub const DESIGNS: &str = "designs";
 /// The family of models that scenarios can name, but that no list offers.
 pub const UNLISTED: &str = "unlisted";

@@ -12,10 +12,12 @@ use crate::pkg::Files;
 pub const FETCHED: &str = "subjects";
 /// The file that the page fetches with the interpreter: the two tables, and the default model.
 pub const INDEX: &str = "index";
-/// A name and a checksum for each model of each release. Stored links carry those versions' source code.
+/// The file that lists a name and a checksum for each model of each release. Stored links carry the source
+/// code of those versions.
 const RELEASED: &str = "content/subjects/released.txt";
 
-/// The Python subjects in the order of that record. Stored scenarios that name no model mean its first.
+/// The Python subjects in the order of `released`, the list of released models. A stored scenario that names
+/// no model means the first of them.
 fn models<'a>(released: &str, subjects: &'a Subjects) -> Vec<&'a Subject> {
     let mut models = Vec::from_iter(subjects.all.iter().filter(|subject| subject.is_python()));
     models.sort_by_cached_key(|model| {
@@ -32,7 +34,7 @@ fn core_files(shell: &Shell, subjects: &Subjects) -> Result<Vec<(String, String)
     for model in models(&released, subjects) {
         let (id, path) = (&model.id, model.path("model.py"));
         let source = shell.read_file(&path)?;
-        // Links carry these bytes, and git would change the line ends.
+        // Links contain the source byte for byte, so it must not have line ends that git would convert.
         ensure!(
             !source.contains(['\r', '\u{feff}']),
             "{path}: expected line feeds as line ends, and no byte order mark"

@@ -53,8 +53,8 @@ pub fn tables(shell: &Shell, subjects: &[Subject]) -> Result<Files> {
     Ok(files)
 }
 
-/// The translated names and strings of each Python model, by its docstring, all as checksums. In an edited
-/// copy, any other text is the user's.
+/// Maps the checksum of each Python model's docstring to the checksums of the model's translated names and
+/// strings. In an edited copy of a model, any other text counts as the user's own.
 fn vocabularies(
     shell: &Shell,
     subjects: &[Subject],

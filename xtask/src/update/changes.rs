@@ -6,7 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::pkg::Files;
 use crate::project::Project;
 
-/// A folder with more changed files is reported by their number.
+/// The maximum number of changed files that are named for one folder. Beyond it, only their count is
+/// reported.
 const NAMES_MAX: usize = 4;
 
 /// The contents of all files that git does not ignore.

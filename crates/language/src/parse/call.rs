@@ -19,7 +19,7 @@ const REFUSED: [(&str, &str); 6] = [
     ("deepcopy", "write “.copy()” at each level; messages are copies already"),
 ];
 
-/// The same for functions.
+/// Python's built-in functions that the language lacks, each with advice on what to write instead.
 const REFUSED_FUNCTIONS: [(&str, &str); 13] = [
     ("Counter", "write “counts[key] = counts.get(key, 0) + 1”"),
     ("defaultdict", "write “.setdefault(key, …)” or “.get(key, …)”"),
@@ -41,7 +41,7 @@ const REFUSED_FUNCTIONS: [(&str, &str); 13] = [
 enum Accepts {
     Values,
     Iterators,
-    /// Iterators too.
+    /// Generator expressions as well as iterators.
     Generators,
 }
 
@@ -186,7 +186,8 @@ impl Parser<'_> {
         Ok(())
     }
 
-    /// A lambda, or the name of a function or method as the lambda that calls it.
+    /// Parses a `key=` argument. It is a lambda, or the name of a function or method, which is converted to a
+    /// lambda that calls it.
     fn key(&mut self) -> Checked<Expression> {
         let spot = self.spot();
         if self.has("lambda") {

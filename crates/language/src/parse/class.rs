@@ -18,7 +18,7 @@ const PSEUDO_FIELDS: [&str; 3] = ["ClassVar", "InitVar", "KW_ONLY"];
 pub(crate) struct Class {
     pub name: Name,
     pub fields: Vec<Arc<str>>,
-    /// Those of the last fields.
+    /// The default values, which belong to the last of `fields`.
     pub defaults: Vec<FieldDefault>,
     pub is_frozen: bool,
     pub is_ordered: bool,
@@ -26,9 +26,9 @@ pub(crate) struct Class {
 
 #[derive(Clone, Debug)]
 pub(crate) enum FieldDefault {
-    /// Computed once.
+    /// A default value that is computed once.
     Constant(Expression),
-    /// Called for each record.
+    /// A `default_factory`, which is called for each new instance.
     Factory(Call),
 }
 
@@ -39,7 +39,8 @@ impl Parser<'_> {
         if options.is_err() {
             self.next = self.line_end();
         }
-        // The definition below a wrong decorator is still read, so that its uses are no errors.
+        // The definition below an invalid decorator is still parsed, so that its uses do not cause further
+        // errors.
         let options = self.problems.note(options);
         self.next += usize::from(*self.peek() == Token::Line);
         if options.is_none() && !self.is_name("class") {
@@ -230,7 +231,8 @@ impl Parser<'_> {
         }
     }
 
-    /// From `first` on, a handler's inputs are the fields of its message, or one input for the whole record.
+    /// Matches a handler's parameters with its message's dataclass. From index `first` on, they must be the
+    /// message's fields, or one parameter for the whole record.
     fn match_handler(&self, function: &mut Function, first: usize, class: &Class) -> Checked<()> {
         match &function.inputs[first..] {
             inputs if inputs.iter().map(|it| &it.text).eq(&class.fields) => Ok(()),
@@ -256,8 +258,9 @@ impl Parser<'_> {
         }
     }
 
-    /// True if an input means the whole record. With one field, the input could also be that field under
-    /// another name, so the function must annotate the input or read the field.
+    /// True if a handler's parameter stands for the whole message record. If the class has one field, the
+    /// parameter could also be that field under another name, so the function must annotate the parameter or
+    /// read the field.
     fn is_record(&self, input: &Name, class: &Class) -> bool {
         let [field] = &class.fields[..] else { return !class.fields.contains(&input.text) };
         let name = |text: &Arc<str>| Token::Name(Arc::clone(text));
@@ -269,8 +272,9 @@ impl Parser<'_> {
     }
 }
 
-/// Replaces a handler's last input by the fields, from which a first statement builds the record. So all
-/// handlers are called alike. The new inputs have their places already, which hides them from the body.
+/// Replaces a handler's last parameter with one parameter per field, and prepends a statement that builds the
+/// record from them, so that all handlers are called the same way. The new parameters are already resolved to
+/// variable slots, which hides their names from the body.
 fn take_record(function: &mut Function, class: &Class) {
     let Some(record) = function.inputs.pop() else { return };
     let spot = record.spot;

@@ -39,7 +39,8 @@ impl Parser<'_> {
         }
     }
 
-    /// An expression; an iterator is one only where it is gone through at once, see [`Parser::iterable`].
+    /// Parses an expression, and rejects an iterator. Iterators are allowed only where they are consumed
+    /// immediately; see [`Parser::iterable`].
     pub fn expression(&mut self) -> Checked<Expression> {
         let spot = self.spot();
         let found = self.deeper(Self::choice)?;
@@ -50,7 +51,7 @@ impl Parser<'_> {
         Ok(found)
     }
 
-    /// An expression whose values are gone through at once.
+    /// Parses an expression that is iterated over immediately, and may therefore be an iterator.
     pub(super) fn iterable(&mut self) -> Checked<Expression> {
         self.deeper(Self::choice)
     }
@@ -262,7 +263,7 @@ impl Parser<'_> {
         Ok(Expression::Tuple(all))
     }
 
-    /// Texts and f-strings that stand side by side.
+    /// Parses adjacent string literals and f-strings, which are concatenated.
     fn texts(&mut self, spot: Spot) -> Checked<Expression> {
         let (first, mut pieces) = (self.next, Vec::new());
         loop {
@@ -463,7 +464,8 @@ impl Parser<'_> {
             }
             let target = self.loop_target()?;
             self.expect("in")?;
-            // Not a choice: an “if” that follows belongs to the comprehension.
+            // A conditional expression is not allowed here, because an `if` that follows belongs to the
+            // comprehension.
             let of = self.deeper(Self::any)?;
             let mut only = Vec::new();
             while self.has("if") {

@@ -17,7 +17,7 @@ const MODULES: [(&str, &[&str]); 3] = [
     ("itertools", &["combinations", "combinations_with_replacement", "permutations", "product"]),
 ];
 
-/// Everything that the language adds to Python, and the types in the wheel's stubs.
+/// The names that the language adds to Python, and the types in the Python package's type stubs.
 #[rustfmt::skip]
 const PLAYGROUND_NAMES: &[&str] = &[
     "Client", "Message", "Node", "aliases", "broadcast", "budget", "choose", "cluster", "designs", "disk",
@@ -50,7 +50,7 @@ pub(super) struct Import {
 }
 
 impl Parser<'_> {
-    /// Takes an import, if one is next.
+    /// Parses an import statement if one is next, and returns whether it did.
     pub(super) fn has_import(&mut self) -> Checked<bool> {
         if self.has_extension("from") {
             let module = self.module()?;
@@ -119,8 +119,8 @@ impl Parser<'_> {
         Ok(text)
     }
 
-    /// Takes `module.member` or an alias if next, and returns the member's name. `is_call` requires an
-    /// opening bracket behind, because a variable may hide the imported name.
+    /// Consumes `module.member` or an imported alias if one is next, and returns the member's name. With
+    /// `is_call`, an opening parenthesis must follow, because a variable may shadow the imported name.
     pub(super) fn imported(&mut self, is_call: bool) -> Checked<Option<Arc<str>>> {
         let Some(Import { alias, module, member }) =
             self.imports.iter().rfind(|it| self.is_name(&it.alias))
@@ -145,7 +145,7 @@ impl Parser<'_> {
         self.module_member(&module).map(Some)
     }
 
-    /// Takes a member of a module, however it was imported, if that member is next.
+    /// Consumes a reference to this module member if one is next, however the member was imported.
     pub(super) fn has_imported(&mut self, member: &str) -> Checked<bool> {
         let first = self.next;
         if self.imported(false)?.is_some_and(|found| *found == *member) {

@@ -10,7 +10,7 @@ use stdx::phrase;
 impl Parser<'_> {
     pub(super) fn block(&mut self) -> Checked<Block> {
         if *self.peek() != Token::Line {
-            // `if a: return b`
+            // The block is on the same line as its header, as in `if a: return b`.
             let mut all = Vec::new();
             while self.words[self.next - 1].0 != Token::Line {
                 all.push((self.spot().line, self.simple()?));

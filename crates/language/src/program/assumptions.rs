@@ -16,7 +16,7 @@ const FAULTS: [&str; 3] = ["crash", "disk_loss", "clock_skew"];
 pub(crate) struct Assumptions {
     /// The condition and the reason of each `assert` outside the functions.
     pub requirements: Vec<[Function; 2]>,
-    /// The words of `tolerates(…)`.
+    /// The keyword arguments of `tolerates(…)`.
     pub tolerated: Vec<(Arc<str>, Value)>,
     /// Each former name with the present one.
     aliases: Vec<(Arc<str>, Arc<str>)>,
@@ -63,12 +63,13 @@ impl Program {
         Ok(())
     }
 
-    /// The name of a message kind or a field, which `aliases(…)` may have replaced.
+    /// The current name of a message kind or field: its replacement in `aliases(…)`, or else `name` itself.
     pub fn present_name<'a>(&'a self, name: &'a str) -> &'a str {
         self.assumptions.aliases.iter().find(|(old, _)| **old == *name).map_or(name, |(_, new)| new)
     }
 
-    /// What `tolerates(…)` says of a fault. A text names a field, a constant or a function.
+    /// The value that `tolerates(…)` gives for a kind of fault. A string value names a field, a constant or a
+    /// function.
     pub fn tolerated(&self, fault: &str) -> Option<&Value> {
         self.assumptions.tolerated.iter().find(|(word, _)| **word == *fault).map(|(_, value)| value)
     }

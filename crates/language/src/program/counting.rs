@@ -8,7 +8,7 @@ use crate::tree::{
 };
 use crate::value::Value;
 
-/// A deeper expression is taken to count.
+/// The maximum nesting depth analysed. A deeper expression is assumed to count copies of messages.
 const NESTING_MAX: u32 = 60;
 
 impl Program {
@@ -96,7 +96,7 @@ fn is_idempotent(builtin: Builtin) -> bool {
     matches!(builtin, All | Any | Bool | Max | Min | Set)
 }
 
-/// True if the body of a loop keeps nothing from one round to the next.
+/// True if a loop's body carries no state from one iteration to the next.
 fn only_tests(block: &Block) -> bool {
     block.iter().all(|(_, statement)| match statement {
         Statement::If(arms, other) => arms.iter().all(|it| only_tests(&it.1)) && only_tests(other),

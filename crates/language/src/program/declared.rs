@@ -12,7 +12,8 @@ use stdx::phrase;
 /// The value of `node_count()` while `nodes` itself is computed.
 pub(super) const NODES_UNDECLARED: u16 = 3;
 
-/// The keywords of the three declarations, with the functions that compute their values.
+/// The keyword arguments of `cluster(…)`, `budget(…)` and `fairness(…)`, each with the function that computes
+/// its value.
 #[derive(Debug, Default)]
 pub(super) struct Declared {
     pub cluster: Vec<(Name, Function)>,
@@ -20,7 +21,8 @@ pub(super) struct Declared {
     pub fairness: Vec<(Name, Function)>,
 }
 
-/// The declarations for one configuration. The list only grows, so a reference lasts as long as the program.
+/// The evaluated declarations for one cluster size and set of settings, cached in a linked list. The list
+/// only grows, so a reference lasts as long as the program.
 #[derive(Debug)]
 pub(super) struct Variant {
     nodes: u16,
@@ -137,7 +139,7 @@ impl Program {
         settings: &[i64],
         problems: &mut Problems,
     ) {
-        // `may_crash` needs the roles.
+        // `nodes` is evaluated first, because `may_crash` needs the roles that it declares.
         let (own, others): (Vec<_>, Vec<_>) =
             keywords.iter().partition(|it| *it.0.text == *"nodes");
         for (name, value) in own {

@@ -26,19 +26,21 @@ const CLUSTER: [&str; 10] = [
     "constraint",
 ];
 
-/// The declarations of a design that is to be checked.
+/// What a source declares for model checking, and which of the related features it uses. A source with such
+/// declarations is called a design.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Design {
-    /// True if the source has any declaration, call or input of designs; plain Python does not count.
+    /// True if the source uses any declaration, call or parameter that is specific to model checking. Plain
+    /// Python syntax does not count.
     pub is_declared: bool,
     /// The number of nodes.
     pub nodes: Option<u16>,
     /// The role of each node, or nothing.
     pub roles: Vec<Arc<str>>,
-    /// The place of `symmetric=True`.
+    /// The position of `symmetric=True` in the source.
     pub(super) symmetric: Option<Spot>,
-    /// The places at which the fields and then the history variables are declared.
+    /// The source positions at which the fields, and then the history variables, are declared.
     pub(super) field_spots: Vec<Spot>,
     /// True if each link delivers in order.
     pub is_ordered: bool,
@@ -53,7 +55,7 @@ pub struct Design {
     pub has_ordered_timers: bool,
     /// The kinds and numbers in `budget(…)`, which the language does not check.
     pub budget: Option<Vec<(Arc<str>, i64, Spot)>>,
-    /// The last so many of [`Program::commands`] are actions.
+    /// The number of actions, which are the last entries of [`Program::commands`].
     pub actions: usize,
     /// The properties that must be true in some state.
     pub sometimes: Vec<Handler>,
@@ -65,9 +67,9 @@ pub struct Design {
     pub reads_clock: bool,
     /// True if it calls `is_up`.
     pub detects_failures: bool,
-    /// The initial values of the history variables, a root each.
+    /// The initial values of the history variables, each as one root of the graph.
     pub ghost: Option<Graph>,
-    /// Their names.
+    /// The names of the history variables.
     pub ghost_fields: Vec<Arc<str>>,
     /// The largest integer literal, product of literals, constant or setting.
     pub largest_number: i64,
@@ -76,7 +78,7 @@ pub struct Design {
     has_fair_choices: bool,
     messages_outrun_timers: bool,
     max_copies: Option<u8>,
-    /// The value of `constraint`, and its place.
+    /// The value of `cluster(constraint=…)`, and its position in the source.
     pub(super) constraint: Option<(Arc<str>, Spot)>,
 }
 
@@ -244,7 +246,8 @@ impl Design {
     }
 }
 
-/// The members of a collection that has at most one for each node.
+/// The members of a list, tuple, set or range; `None` for any other value, or if there are more than
+/// `NODES_MAX`.
 fn members(graph: &Graph) -> Option<Vec<Value>> {
     let mut heap = Heap::default();
     let Value::Object(number) = heap.load(graph)[0] else { return None };

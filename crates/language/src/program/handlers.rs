@@ -1,4 +1,5 @@
-//! Which functions the world calls, by their names and inputs.
+//! Decides, from their names and parameters, which functions of a program are handlers or properties that the
+//! simulator calls.
 
 use std::sync::Arc;
 
@@ -10,7 +11,7 @@ use stdx::Phrase;
 use stdx::phrase;
 
 impl Program {
-    /// Takes `def obsolete_Vote(term):`, once all kinds of message are known.
+    /// Registers a function such as `def obsolete_Vote(term):`. All kinds of message must already be known.
     pub(super) fn take_obsolete(&mut self, number: u16, function: &Function) -> Checked<()> {
         let Function { name, spot, inputs, .. } = function;
         let is_kind = |rest: &&str| rest.starts_with(|c: char| c.is_ascii_uppercase());
@@ -28,7 +29,7 @@ impl Program {
         Ok(())
     }
 
-    /// Takes a function that the world calls; others are for the program itself.
+    /// Registers a function as a handler or property if its name makes it one. Other functions are helpers.
     pub(super) fn take_handler(&mut self, number: u16, function: &Function) -> Checked<()> {
         let Function { name, spot, inputs, .. } = function;
         let input_names = || inputs.iter().map(|input| Arc::clone(&input.text)).collect::<Vec<_>>();
@@ -94,13 +95,14 @@ impl Program {
         Ok(())
     }
 
-    /// Takes `action_…` and `sometimes_…`. The first release gave those names no meaning, so a function
-    /// stays a helper if its inputs do not fit, or if a source without the declarations of a design calls it.
+    /// Registers the `action_…` and `sometimes_…` functions. The language's first release gave those prefixes
+    /// no meaning, so for compatibility a function stays a helper if its parameters do not fit, or if a
+    /// source without model-checking declarations calls it.
     pub(super) fn take_new_kinds(&mut self, problems: &mut Problems) {
         let (shared, mut functions): (Vec<_>, Vec<_>) =
             (0..).zip(&self.functions).partition(|(_, it)| is_shared_action(it));
-        // Actions on `everyone` are newer still: they keep the indices of the other actions, and stay helpers
-        // if another kind of function calls them.
+        // For compatibility with stored sources, actions that take `everyone` come last, so that the other
+        // actions keep their indices. They stay helpers if another kind of function calls them.
         let is_helper = self.reached(functions.iter().map(|(number, _)| *number));
         functions.extend(shared.into_iter().filter(|(number, _)| !is_helper[usize::from(*number)]));
         for (number, function) in functions {
@@ -145,9 +147,10 @@ impl Program {
             .chain(&self.constraints)
     }
 
-    /// Stored links and files carry sources in which the one input of a property is the running nodes,
-    /// whatever its name. So it is in a source that uses nothing of designs, except for `messages` of which
-    /// no node's field is read.
+    /// Decides what each property receives as arguments. In sources from stored links and files, a property's
+    /// single parameter is the list of running nodes, whatever its name. That rule applies to every source
+    /// that uses no extended syntax or model-checking feature, unless a property's parameter is named
+    /// `messages` and the property reads no field of a node.
     pub(super) fn settle_inputs(&mut self, is_extended: bool) {
         let takes_nodes = !is_extended
             && !self.design.is_declared
@@ -188,7 +191,8 @@ impl Handler {
         })
     }
 
-    /// A function under its whole name, if it has the inputs of a property.
+    /// Makes a property of a function, keeping its full name. Returns `None` if its parameters are not those
+    /// of a property.
     pub(super) fn property(number: u16, function: &Function) -> Option<Self> {
         Self::of("", number, function)?.into_property(function).ok()
     }

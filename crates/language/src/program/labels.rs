@@ -15,7 +15,7 @@ const WORDS: [&str; 3] = ["message", "label", "colour"];
 const REQUEST_WORDS: [&str; 2] = ["request", "label"];
 
 impl Program {
-    /// Checks the words of a `show(…)` that names a message.
+    /// Checks the keyword arguments of a `show(…)` that names a message.
     pub(super) fn checked_label(&self, given: &[(Name, Expression)]) -> Checked<Call> {
         let (mut call, mut texts) = (Call::new(), Vec::new());
         for (name, value) in given {
@@ -48,7 +48,7 @@ impl Program {
         Ok(call)
     }
 
-    /// Checks the words of a `show(…)` that names a client's operation.
+    /// Checks the keyword arguments of a `show(…)` that names a client's operation.
     pub(super) fn checked_request_label(&self, given: &[(Name, Expression)]) -> Checked<Call> {
         let operations: Vec<&str> = self.operations.iter().map(|it| &*it.name).collect();
         let mut call = Call::new();
@@ -69,7 +69,8 @@ impl Program {
         Ok(call)
     }
 
-    /// Checks that the message has the fields that a word reads: by a function's inputs, or by their names.
+    /// Checks that a message has every field that a `show(…)` argument reads: the parameters of the function
+    /// that it names, or else the fields that it names directly.
     fn check_fields(&self, kind: &MessageKind, word: &str, text: &str, spot: Spot) -> Checked<()> {
         let function = self.functions.iter().find(|function| *function.name == *text);
         let read: Vec<&str> = match (word, function) {

@@ -14,7 +14,7 @@ use crate::value::Object;
 /// The analysis gives up at a deeper expression.
 const NESTING_MAX: u32 = 60;
 
-/// A set of kinds of object.
+/// A bit set of object kinds, such as list, set and dictionary.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Kinds(u8);
 
@@ -47,8 +47,9 @@ impl Program {
     /// The kinds of object whose sharing a search must preserve.
     pub(crate) fn kinds_with_identity(&self) -> Kinds {
         *self.kinds_with_identity.get_or_init(|| {
-            // A counterexample is replayed in a run whose frozen hashes show all sharing. The replay finds
-            // messages, and closes a loop, by those hashes.
+            // A counterexample is replayed in a simulation whose hashes, which must stay stable, depend on
+            // all sharing of objects. The replay uses those hashes to find messages and to detect that a
+            // cycle has closed.
             let is_hashed =
                 !self.goals.is_empty() || self.messages.iter().any(|it| !it.fields.is_empty());
             // Any change of a crashed node, even in its sharing, disables an action on `everyone`.
@@ -61,7 +62,8 @@ impl Program {
     }
 }
 
-/// `None` if the program does something that the analysis cannot follow.
+/// The kinds of object in a node that the program may change in place; `None` if the program does something
+/// that the analysis cannot follow.
 fn mutated_kinds(program: &Program) -> Option<Kinds> {
     let mut flow = Flow::new(program);
     let [fields, ghosts] = program.initialisers.as_ref()?;
@@ -102,7 +104,8 @@ fn mutated_kinds(program: &Program) -> Option<Kinds> {
 struct Class {
     parent: usize,
     member: Option<usize>,
-    /// The kinds that its values can have, and the kinds that the operations on its values would change.
+    /// `kinds` holds the object kinds that the values of this class can have, and `mutated` the kinds that
+    /// the operations on them would change in place.
     kinds: u8,
     mutated: u8,
 }
@@ -116,7 +119,7 @@ struct Flow<'a> {
     /// For each function, the class of its result. The classes of its variables follow.
     frames: Vec<usize>,
     frame: usize,
-    /// `RECORD`, once a field of a record is assigned.
+    /// The bit `RECORD` once an assignment to a record's field has been seen, and 0 until then.
     records: u8,
     nesting: u32,
 }
@@ -405,7 +408,8 @@ impl<'a> Flow<'a> {
         }
     }
 
-    /// `named` has defaults, values of a dictionary, and the inputs of `key` functions.
+    /// The class of a built-in function's result. `named` holds the classes of the keyword arguments:
+    /// defaults, dictionary values, and the parameters of `key` functions.
     fn builtin(&mut self, builtin: Builtin, arguments: &[usize], named: &[usize]) -> Option<usize> {
         use Builtin as B;
         let member = match (builtin, arguments) {
@@ -469,7 +473,7 @@ impl<'a> Flow<'a> {
             }
             M::Keys | M::Values | M::Split | M::PopItem => self.collection(LIST, member),
             M::Items => self.tuples(member),
-            // A copy, or no collection at all.
+            // The other methods return a copy of the collection, or a value that is not a collection.
             _ => of,
         }
     }

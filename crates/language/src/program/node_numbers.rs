@@ -18,23 +18,24 @@ impl NodeNumbers {
         self.0 == Type::Node
     }
 
-    /// Those of a list or set of such values.
+    /// The positions of node numbers in a list or set whose members are described by `self`.
     pub(crate) fn collected(&self) -> Self {
         NodeNumbers(Type::collection(self.0.clone()))
     }
 
-    /// These, or the others if these have no node.
+    /// Returns `self` if it contains a node number, and `other` otherwise.
     pub(crate) fn or(&self, other: &Self) -> Self {
         if self.0.has_node() { self.clone() } else { other.clone() }
     }
 
-    /// The same for the keys of a dictionary.
+    /// The positions of node numbers in the keys of a dictionary.
     #[must_use]
     pub fn key(&self) -> Self {
         NodeNumbers(self.0.element())
     }
 
-    /// The same for the member of a collection at a place; of a dictionary, for its values.
+    /// The positions of node numbers in a collection's member at this index or, for a dictionary, in its
+    /// values.
     #[must_use]
     pub fn member(&self, place: usize) -> Self {
         NodeNumbers(self.0.member(Some(place)))
@@ -42,7 +43,7 @@ impl NodeNumbers {
 }
 
 impl Program {
-    /// The node numbers in the field at a place of [`Program::fields`].
+    /// The positions of node numbers in the field at this index of [`Program::fields`].
     pub fn nodes_in_field(&self, place: usize) -> NodeNumbers {
         NodeNumbers(self.inferred().field(place))
     }
@@ -66,7 +67,8 @@ impl Program {
 /// A lattice with `Neutral` at the bottom and `Any` at the top.
 #[derive(Clone, Debug, Default, PartialEq)]
 enum Type {
-    /// Says nothing either way: no number, or one that stands for “the first” or “none”.
+    /// No evidence for or against a node number: the value is not a number, or is one that stands for “the
+    /// first” or “none”.
     #[default]
     Neutral,
     Node,
@@ -109,7 +111,7 @@ impl Type {
         }
     }
 
-    /// What indexing gives, at a place if that is known.
+    /// The type of `value[i]`. `place` is the index `i`, if it is known.
     fn member(&self, place: Option<usize>) -> Type {
         match (self, place) {
             (Type::Collection(member), _) => (**member).clone(),
@@ -121,7 +123,7 @@ impl Type {
         }
     }
 
-    /// What a loop gives.
+    /// The type of the loop variable in a loop over a value of this type.
     fn element(&self) -> Type {
         match self {
             Type::Dictionary(pair) => pair[0].clone(),

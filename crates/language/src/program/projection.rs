@@ -18,16 +18,18 @@ use stdx::stable_hash::StableHasher;
 type Taint = u8;
 const NODES: Taint = 1;
 const MESSAGES: Taint = 2;
-/// An input that lists all nodes, or the running ones.
+/// The value is a property's parameter that lists all nodes. `RUNNING`, below, marks one that lists the
+/// running nodes.
 const BY_NUMBER: Taint = 4;
 const RUNNING: Taint = 8;
-/// With more expressions visited, or with a deeper one, everything counts as read.
+/// The maximum number of expressions that the analysis visits. Beyond it, or beyond `NESTING_MAX`, every
+/// field counts as read.
 const VISITS_MAX: u32 = 100_000;
 const NESTING_MAX: u32 = 60;
 
 #[derive(Debug)]
 pub(super) struct Projection {
-    /// For each kind of record, the places that are read.
+    /// For each kind of record, the indices of the fields that properties read.
     places: Vec<Vec<usize>>,
     reads_sender: bool,
     reads_receiver: bool,
@@ -41,7 +43,7 @@ impl Program {
         hash(StableHasher::default(), node, &self.projection().places[usize::from(NODE)])
     }
 
-    /// False if no property can read the fields of this node among so many.
+    /// False if no property can read the fields of node `number` in a cluster of `nodes` nodes.
     pub fn reads_node(&self, number: u16, nodes: u16) -> bool {
         let is_it = |index: &i64| index.rem_euclid(nodes.max(1).into()) == i64::from(number);
         self.projection().indices.as_ref().is_none_or(|indices| indices.iter().any(is_it))
@@ -82,7 +84,7 @@ impl Program {
 }
 
 fn hash(mut hasher: StableHasher<'_>, graph: &Graph, places: &[usize]) -> u64 {
-    // The numbers of objects depend on the other fields, so they are given anew.
+    // Object numbers depend on the fields that are left out of the hash, so the objects are renumbered.
     let (mut numbers, mut reached) =
         (vec![None; graph.objects.len()], Vec::with_capacity(graph.objects.len()));
     let mut renumber = |old: u32, reached: &mut Vec<u32>| {
@@ -146,7 +148,8 @@ struct Pass {
     /// For each function its result, and then its variables.
     variables: Vec<Vec<Taint>>,
     function: usize,
-    /// What may be looked at as a whole, or is put into a collection that may have other names.
+    /// The taint of all values that may be read as a whole, or that are put into a collection that may have
+    /// aliases.
     whole: Taint,
     /// The constant indices into a list of all nodes, and whether a list of nodes has any other use.
     indices: Vec<i64>,
@@ -219,7 +222,7 @@ impl Pass {
         self.assign(target, taint);
     }
 
-    /// As [`Pass::bind`] for a loop, where the count of `enumerate` is clean.
+    /// Like [`Pass::bind`] for the target of a loop, except that the counter of `enumerate` is not tainted.
     fn bind_each(&mut self, target: &Target, of: &Expression) {
         match (target, of) {
             (Target::Many(all, _), Expression::Call(call))
@@ -271,7 +274,8 @@ impl Pass {
         taint
     }
 
-    /// Once everything of a kind is hashed, it need not be followed further.
+    /// Records that values with this taint are read as a whole, and returns no taint: all their fields are
+    /// now hashed, so they need no further tracking.
     fn consume(&mut self, taint: Taint) -> Taint {
         self.whole |= taint;
         0

@@ -17,13 +17,13 @@ const SETTING_OPTIONS_MAX: usize = 60;
 
 const START: Spot = Spot { line: 1, column: 1 };
 
-/// The program is of use only if there are no problems.
+/// Builds a program from source code. The program may be run only if no error was added to `problems`.
 pub(super) fn read(
     source: &str,
     symmetry: super::SymmetryCheck,
     problems: &mut Problems,
 ) -> Program {
-    // All constants together have the limit of one function.
+    // Computing all constants together may take as much work as one function call.
     let _meter = stdx::meter::Meter::start(crate::WORK_MAX);
     let mut program = Program::empty();
     if source.len() > SOURCE_BYTES_MAX {
@@ -66,7 +66,8 @@ pub(super) fn read(
     }
     let has_collection = program.constants.iter().any(|it| matches!(it.1, Value::Object(_)));
     program.settle_inputs(parsed.is_extended || reading.is_extended || has_collection);
-    // The first release computes a constant once, for one node and the source's own settings.
+    // A source without model-checking declarations or top-level asserts follows the language's first release:
+    // each constant is computed once, for one node and the default settings.
     for computed in &mut program.computed {
         computed.take_if(|it| {
             it.may_vary &=
@@ -162,7 +163,7 @@ impl Program {
         self.design = design;
     }
 
-    /// Takes the names of everything, and returns the numbers of a node's fields.
+    /// Registers all declared names, and returns the numbers of a node's fields.
     fn declare(&mut self, reading: &Reading, problems: &mut Problems) -> Vec<u16> {
         let text = |name: &Name| Arc::clone(&name.text);
         self.about.clone_from(&reading.about);
@@ -205,7 +206,8 @@ impl Program {
         kinds.swap_remove(0)
     }
 
-    /// Looks up all names. Returns what computes the fields of a node and the history variables.
+    /// Resolves all names. Returns the functions that compute a node's initial fields and the initial history
+    /// variables.
     fn resolve(
         &mut self,
         reading: &mut Reading,
@@ -248,7 +250,8 @@ impl Program {
             known.mentions.builtins |= builtins;
             computed.push(Some(Computed { function: function.clone(), usual: None, may_vary }));
         }
-        // A statement has one problem at most, so each value is also read by itself.
+        // A statement reports at most one error, so each initial value is also resolved separately to find
+        // them all.
         for (name, value) in reading.fields.iter_mut().chain(&mut reading.ghost) {
             known.mentions.has_me = false;
             resolve(&mut Function::of(value.clone()), &mut known);
@@ -349,17 +352,18 @@ fn places(kind: &[u16], names: usize) -> Vec<u16> {
     places
 }
 
-/// The lines outside the functions, as they come.
+/// The top-level statements of a source, collected by kind as they are read.
 #[derive(Default)]
 struct Reading {
     about: Option<Arc<str>>,
     designs: Option<(Arc<str>, u32)>,
-    /// With their initial values. The first `durable` ones survive a crash.
+    /// A node's fields with their initial values. The first `durable` of them survive a crash.
     fields: Vec<(Name, Expression)>,
     durable: usize,
     ghost: Vec<(Name, Expression)>,
     shown: Vec<Vec<(Name, Expression)>>,
-    /// The first `settings` ones are settings.
+    /// The constants, each with the function that computes it. The list begins with the settings, whose count
+    /// is `settings`.
     constants: Vec<(Name, Function)>,
     settings: usize,
     declared: Declared,
@@ -368,7 +372,7 @@ struct Reading {
     aliases: Vec<(Name, Expression)>,
     has_budget: bool,
     is_design: bool,
-    /// True if the first release would refuse them.
+    /// True if the first release of the language would reject these statements.
     is_extended: bool,
     functions: Vec<Function>,
     classes: Vec<Class>,
@@ -444,7 +448,7 @@ impl Reading {
         Ok(())
     }
 
-    /// Those of the functions, and then those of the dataclasses.
+    /// The signatures of the functions, followed by those of the dataclass constructors.
     fn signatures(&mut self) -> Vec<Signature> {
         // Each default becomes a constant without a name: as in Python, it is computed once.
         let mut constant = |value, spot| {

@@ -1,4 +1,4 @@
-//! The call of the function that `show(sentence = …)` names.
+//! Calls the function named by `show(sentence = …)`, which writes the caption of a step.
 
 use std::sync::Arc;
 
@@ -9,13 +9,14 @@ use crate::run::Run;
 use crate::value::{Graph, Object, Value};
 use stdx::{Phrase, phrase};
 
-/// The inputs that such a function may have, in any order.
+/// The parameters that the function named by `show(sentence = …)` may have, in any order.
 const INPUTS: [&str; 4] = ["event", "before", "sent", "nodes"];
 
 /// An event or a message, which the function gets as a dictionary.
 pub struct EventFields<'a> {
     entries: Vec<(&'a str, Value)>,
-    /// Adds its kind and its fields. A field whose name is taken gets a trailing underscore.
+    /// A message whose kind and fields are added to the dictionary. A field whose name is already taken gets
+    /// a trailing underscore.
     message: Option<&'a Message>,
 }
 

@@ -1,4 +1,5 @@
-//! `show(…)`: how a text wants its nodes to be drawn. Nothing here can change a run.
+//! The `show(…)` declaration, with which a source says how its nodes are drawn. Nothing here can change a
+//! run.
 
 use std::sync::Arc;
 
@@ -10,21 +11,22 @@ use crate::tree::{Expression, Name};
 use crate::value::{Graph, Object, Value};
 use stdx::{Phrase, phrase};
 
-/// Fields that may be shown in a way of their own, by the words of `show(…)`.
+/// The keywords of `show(…)` that name a field to be displayed in a special way.
 pub(crate) const SHOWN: [&str; 6] = ["role", "period", "log", "badge", "cut", "node"];
-/// The further words, which describe a figure.
+/// The keywords of `show(…)` that describe the drawing of the cluster.
 const DRAWN: [&str; 21] = [
     "arrange", "apart", "order", "ticks", "place", "keys", "table", "rows", "tally", "need",
     "group", "mark", "matrix", "name", "first", "arcs", "ends", "track", "colour", "editor",
     "names",
 ];
-/// The words that put something on the lanes of a space-time diagram.
+/// The keywords of `show(…)` that annotate the lanes of a space-time diagram.
 const ON_LANES: [&str; 10] =
     ["stamp", "vector", "note", "span", "band", "during", "phase", "quorums", "coins", "main"];
-/// The words for transactions on a multi-version store.
+/// The keywords of `show(…)` for drawing transactions on a multi-version store.
 const OF_VERSIONS: [&str; 6] = ["schedule", "titles", "gauge", "levels", "anomalies", "setting"];
 const ARRANGEMENTS: [&str; 7] = ["circle", "rows", "tiers", "line", "ring", "lanes", "versions"];
-/// A word, and those of which the same call must have one.
+/// Keywords of `show(…)` that cannot stand alone, each with the keywords of which the same call must have at
+/// least one.
 const COMPANIONS: [(&str, &[&str]); 18] = [
     ("titles", &["schedule"]),
     ("gauge", &["schedule"]),
@@ -46,7 +48,8 @@ const COMPANIONS: [(&str, &[&str]); 18] = [
     ("name", &["log", "tally", "group", "mark", "matrix", "arcs", "stamp", "span", "coins"]),
 ];
 
-/// The words of one `show(…)`, each with a text or a number. A list is its word several times.
+/// The keyword arguments of one `show(…)` call, each with a string or a number. A list value is stored as one
+/// entry per element, repeating the keyword.
 pub(super) type Call = Vec<(Arc<str>, Value)>;
 
 impl Program {
@@ -159,7 +162,7 @@ impl Program {
         Ok(Value::Text(Arc::clone(text)))
     }
 
-    /// Checks the name of the field, function or constant that a word gets its value from.
+    /// Checks the name of the field, function or constant from which a keyword of `show(…)` takes its value.
     pub(super) fn check_source(&mut self, name: &Name, source: &Arc<str>) -> Checked<()> {
         let word = &*name.text;
         let is_sent =
@@ -206,7 +209,7 @@ impl Program {
         problem(name.spot, near.after(phrase!("a node has no field or function “{0}”", source)))
     }
 
-    /// The calls of `show(…)`: their words, each with a text or a number.
+    /// The keyword arguments of each `show(…)` call. Each value is a string or a number.
     pub fn show_calls(&self) -> impl Iterator<Item = &[(Arc<str>, Value)]> {
         self.show_calls.iter().map(|call| &call[..])
     }
@@ -256,8 +259,8 @@ impl Program {
         })
     }
 
-    /// The value of such a function at a node. The message is a dictionary of its kind, its sender and its
-    /// fields.
+    /// Evaluates, at a node, a function whose one parameter is `message`. The message is passed as a
+    /// dictionary of its kind, its sender and its fields.
     pub fn evaluate_for<'a>(
         &'a self,
         name: &str,

@@ -29,10 +29,12 @@ pub use rename::Symmetry;
 use walk::Walk;
 
 impl Program {
-    /// How states are renamed with these nodes and settings. On ordered links the order of sending counts.
+    /// Checks that the code is symmetric for this cluster size and these settings, and returns the `Symmetry`
+    /// that renames nodes in its states. With `has_ordered_links`, the order in which messages are sent
+    /// matters.
     ///
     /// # Errors
-    /// The places at which the code tells nodes apart, in order; at least one.
+    /// The source positions at which the code distinguishes nodes, in order; at least one.
     pub fn symmetry(
         &self,
         nodes: u16,
@@ -62,7 +64,8 @@ impl Program {
         if problems.all.is_empty() { Ok(symmetry) } else { Err(problems.all) }
     }
 
-    /// The places at which the code tells its usual nodes apart.
+    /// An error for each position at which the code distinguishes nodes, with the source's default cluster
+    /// size.
     pub fn asymmetries(&self) -> Vec<Problem> {
         self.symmetry(self.usual_nodes, &[], self.design.is_ordered).err().unwrap_or_default()
     }

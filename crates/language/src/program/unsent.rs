@@ -9,7 +9,7 @@ use crate::tree::{Block, Callee, Expression, Function, Name, Place, Statement, T
 impl Program {
     /// The line and the kind of each message that handlers build and discard, ascending.
     pub fn unsent_messages(&self) -> Vec<(u32, Arc<str>)> {
-        // Each discarded value, after the number of its function.
+        // Each discarded expression, paired with the index of the function that contains it.
         let mut discarded: Vec<(usize, &Expression)> = Vec::new();
         let is_reached = self.reached(self.handlers());
         for (number, function) in self.functions.iter().enumerate().filter(|it| is_reached[it.0]) {
@@ -96,7 +96,7 @@ fn assigned<'a>(function: &'a Function, name: &Name) -> impl Iterator<Item = &'a
     })
 }
 
-/// The operands that an expression results in, or collects.
+/// The subexpressions whose values become the expression's result, or members of that result.
 fn parts(expression: &Expression) -> Vec<&Expression> {
     match expression {
         Expression::List(all) | Expression::Tuple(all) => all.iter().collect(),

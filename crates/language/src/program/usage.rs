@@ -25,7 +25,8 @@ pub(crate) struct Mentions {
     pub has_fair_choice: bool,
     /// The first lines of its statements.
     pub lines: Vec<u32>,
-    /// The history variables and the functions that it names outside `Ghostly` statements.
+    /// The source positions at which the function uses history variables outside `Ghostly` statements.
+    /// `open_calls` holds the functions that it calls outside them.
     pub open_ghosts: Vec<Spot>,
     pub open_calls: Vec<u16>,
     /// The line of each `assert`, and whether it is `assert False`.
@@ -33,7 +34,7 @@ pub(crate) struct Mentions {
     pub has_me: bool,
     /// True if it reads a field such as `up` that the source does not declare.
     pub has_implied_field: bool,
-    /// True if it has a call that the first release refuses.
+    /// True if the function contains a call that the first release of the language rejects.
     pub is_extended: bool,
 }
 
@@ -59,7 +60,7 @@ impl Program {
         is_reached
     }
 
-    /// What these functions name, and those that they can call.
+    /// The `Mentions` of these functions and of all functions that they can call.
     pub(super) fn mentions_from(
         &self,
         from: impl IntoIterator<Item = u16>,
@@ -89,8 +90,9 @@ impl Program {
         lines
     }
 
-    /// The lines of all asserts, unless one was tested by runs that reached the lines `ran`. One in a
-    /// property always is, and so is `assert False` in a handler: it claims that its line is never reached.
+    /// The lines of all asserts if none was tested by runs that executed the lines `ran`; otherwise an empty
+    /// list. An assert in a property always counts as tested. So does `assert False` in a handler, because it
+    /// claims that its line is never reached.
     pub fn untested_asserts(&self, ran: &[u32]) -> Vec<u32> {
         let mut in_handlers = self.mentions_from(self.handlers()).flat_map(|it| &it.asserts);
         let mut properties = self.mentions_from(self.properties().map(|it| it.function));
@@ -117,7 +119,7 @@ impl Program {
         }
     }
 
-    /// The places in [`Program::fields`] of those that these functions read of nodes.
+    /// The indices in [`Program::fields`] of the node fields that these functions read.
     fn fields_of(&self, functions: &[bool]) -> Vec<usize> {
         let is_read = |place: &usize| {
             let used = self.mentions.iter().zip(functions).filter(|(_, is_used)| **is_used);
@@ -128,7 +130,8 @@ impl Program {
         (0..self.fields.len()).filter(is_read).collect()
     }
 
-    /// The places in [`Program::fields`] of those that a property reads, also through other functions.
+    /// The indices in [`Program::fields`] of the fields that a property reads, directly or through other
+    /// functions.
     pub fn fields_read_by(&self, property: &Handler) -> Vec<usize> {
         self.fields_of(&self.reached([property.function]))
     }
@@ -141,9 +144,10 @@ impl Program {
         read.map(|(index, name)| (Arc::clone(name), self.printed(ghost, index))).collect()
     }
 
-    /// The functions that no handler and no property can call. Beside each name stands whether it has the
-    /// form of a property: it has the inputs of one, or reads the fields of nodes. In a design, so has an
-    /// `action_…` or `sometimes_…` whose inputs do not fit, and a name with a typo in its prefix.
+    /// The functions that no handler or property can call, each with a flag that says whether it looks like a
+    /// property: it has the parameters of one, or reads the fields of nodes. In a design, the flag is also
+    /// set for an `action_…` or `sometimes_…` whose parameters do not fit, and for a name with a typo in its
+    /// prefix.
     pub fn uncalled(&self) -> Vec<(Arc<str>, bool)> {
         let handlers = self.behaviour().chain(self.properties().map(|it| it.function));
         let outside = self.mentions.last().into_iter().flat_map(|it| it.functions.iter().copied());
@@ -197,7 +201,7 @@ impl Program {
 /// True if a name begins like that of an action or a property, perhaps with a typo.
 fn resembles_prefix(name: &str) -> bool {
     const PREFIXES: [&str; 4] = ["action", "always", "eventually", "sometimes"];
-    // Two letters would make `active` and `allows` typos too.
+    // With an edit distance of two, `active` and `allows` would count as typos too.
     let is_near = |word| PREFIXES.iter().any(|prefix| distance(word, prefix) <= 1);
     name.split_once('_').is_some_and(|(word, _)| is_near(word))
 }

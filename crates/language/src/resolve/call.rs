@@ -1,4 +1,4 @@
-//! Finds what a call calls, and matches its arguments with the inputs.
+//! Resolves the callee of a call, and matches the arguments with its parameters.
 
 use std::sync::Arc;
 
@@ -26,7 +26,7 @@ impl Scope<'_, '_> {
         }
         if let Callee::Builtin(builtin) = call.callee {
             call.callee = self.builtin(builtin, call)?;
-            // Rules and timers are numbers from here on.
+            // The callee now holds the index of the rule or timer, so the argument that named it is dropped.
             if !matches!(call.callee, Callee::Builtin(_)) {
                 call.arguments.remove(0);
             }
@@ -76,12 +76,12 @@ impl Scope<'_, '_> {
         program.messages.iter().map(|kind| &*kind.name).chain(others.map(|it| it.1))
     }
 
-    /// Gives each input of a function from `first` on its argument or its default.
+    /// Binds each parameter of a function, from index `first` on, to its argument or its default.
     fn bind(&mut self, call: &mut Call, function: usize, first: usize) -> Checked<()> {
         let signature = &self.known.functions[function];
         let (inputs, spot) = (&signature.inputs[first..], call.spot);
         if call.arguments.iter().any(Expression::is_star) {
-            // They are counted when the call runs.
+            // With `*arguments`, the number of arguments can be checked only when the call runs.
             return match call.named.is_empty() && signature.defaults.is_empty() {
                 true => Ok(()),
                 false => problem(spot, "say each argument by itself"),

@@ -1,4 +1,5 @@
-//! Comparisons. In a design, one that can never be true is refused: a property would hold by a typo.
+//! Checks comparisons. In a source written for model checking, a comparison that can never be true is
+//! rejected, because a typo could otherwise make a property hold vacuously.
 
 use super::{Scope, keys_as_set};
 use crate::problem::{Checked, Spot, perhaps, problem};

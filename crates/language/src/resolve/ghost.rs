@@ -5,7 +5,8 @@ use crate::problem::{Checked, Spot, perhaps, problem};
 use crate::tree::{Callee, Expression, Field, Statement, Target};
 use stdx::phrase;
 
-/// How far the resolver had come before a statement.
+/// The resolver's state before a statement, used to find the history variables, calls and `:=` that the
+/// statement contains.
 #[derive(Clone, Copy)]
 pub(super) struct Position {
     ghosts: usize,
@@ -45,7 +46,8 @@ impl Scope<'_, '_> {
         Ok(())
     }
 
-    /// Marks a statement that names history variables and may do so in a handler.
+    /// Wraps a statement in `Statement::Ghostly` if it uses history variables in a way that is allowed in a
+    /// handler.
     pub(super) fn seal(&mut self, statement: &mut Statement, before: Position) -> Checked<()> {
         let mentions = &mut self.known.mentions;
         let Some(&spot) = mentions.open_ghosts.get(before.ghosts) else { return Ok(()) };

@@ -125,7 +125,8 @@ impl<O: Observer> Run<'_, O> {
         }
     }
 
-    /// `a += b` and its kin: lists, sets and dictionaries change themselves, so that all their names see it.
+    /// Performs an augmented assignment such as `a += b`. Lists, sets and dictionaries are changed in place,
+    /// so that all their aliases see the change.
     pub(super) fn change(
         &mut self,
         operator: Operator,
@@ -196,7 +197,7 @@ impl<O: Observer> Run<'_, O> {
 
     pub(super) fn extend(&mut self, number: u32, value: &Value, spot: Spot) -> Checked<()> {
         let mut cursor = self.cursor_of(value, spot)?;
-        // A list that is put behind itself is gone through as it was.
+        // The length is taken first, so that a list that is extended by itself adds only its original items.
         let most = self.len_of(value);
         let mut all = Vec::new();
         while all.len() < most {

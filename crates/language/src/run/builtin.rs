@@ -6,7 +6,7 @@ use crate::tree::{Builtin, Call, Expression, Operator};
 use crate::value::{Object, Value};
 
 impl<O: Observer> Run<'_, O> {
-    /// A function of all these values.
+    /// Applies a built-in function that consumes a whole sequence, such as `list` or `set`, to these values.
     pub(super) fn fold(&mut self, builtin: Builtin, all: Vec<Value>, spot: Spot) -> Checked<Value> {
         match builtin {
             Builtin::List => Ok(self.heap.make(Object::List(all))),
@@ -55,7 +55,7 @@ impl<O: Observer> Run<'_, O> {
         all.get(best).cloned().map_or_else(|| problem(spot, "there is nothing to choose from"), Ok)
     }
 
-    /// The same with the keyword arguments of a call.
+    /// Computes `sorted`, `min` or `max` with the keyword arguments of a call.
     pub(super) fn ordered_by(
         &mut self,
         builtin: Builtin,
@@ -161,7 +161,7 @@ impl<O: Observer> Run<'_, O> {
         Ok(places.into_iter().map(|place| all[place].clone()).collect())
     }
 
-    /// Sorts places by merging: equal keys stay in their order, also from the greatest on.
+    /// Merge-sorts indices by their keys. The sort is stable, also in reverse order.
     fn merged(
         &mut self,
         mut all: Vec<usize>,

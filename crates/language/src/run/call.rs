@@ -10,12 +10,13 @@ use crate::tree::{Builtin, Call, Callee, Expression, Operator};
 use crate::value::{Object, Value};
 use stdx::phrase;
 
-/// The work of sending a message without values, in half units.
+/// The work charged for sending a message without fields. It is halved after the work for the fields is
+/// added.
 const SEND_WORK: u64 = 8;
 const DELAY_MS_MAX: i64 = 86_400_000;
 
 impl<O: Observer> Run<'_, O> {
-    /// Refuses to act where only looking is allowed.
+    /// Fails if the running code may only read, as in a property or a statement that uses history variables.
     pub(super) fn acting(&self, spot: Spot) -> Checked<()> {
         match self.may_act {
             true => Ok(()),
@@ -89,7 +90,7 @@ impl<O: Observer> Run<'_, O> {
         }
     }
 
-    /// The arguments of a function or a message, computed as they are written and ordered as its inputs.
+    /// Evaluates the arguments of a function or message in source order, and returns them in parameter order.
     fn inputs(&mut self, call: &Call, count: usize) -> Checked<Vec<Value>> {
         let values = self.values(&call.arguments)?;
         if values.len() != count {
@@ -328,7 +329,7 @@ impl<O: Observer> Run<'_, O> {
                 self.acting(spot)?;
                 let before = self.heap.work();
                 let message = self.message(&values[values.len() - 1], spot)?;
-                // Each copy is hashed when it is sent.
+                // A broadcast is charged once per node, because each copy is hashed when it is sent.
                 let copies = if builtin == Broadcast { self.surroundings.nodes } else { 1 };
                 self.work(u64::from(copies) * (SEND_WORK + self.heap.work() - before) / 2, spot)?;
                 if builtin == Broadcast {

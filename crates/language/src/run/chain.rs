@@ -6,10 +6,11 @@ use crate::program::ABSENT;
 use crate::tree::{Expression, Field};
 use crate::value::{FROZENSET, Object, Value};
 
-/// Up to so many links are computed by recursion, which needs no list.
+/// The longest chain that is evaluated by recursion, which avoids allocating a list of its links.
 const SHORT_MAX: usize = 16;
 
-/// Only the explanation of a violation asks for the log, so this stays out of the code that searches run.
+/// Logs the read of a field. Only the explanation of a violation needs the log, so this is kept out of the
+/// hot path of searches.
 #[cold]
 #[inline(never)]
 fn log_field(reads: &mut Vec<(u32, u16)>, read: (u32, u16)) {
@@ -42,7 +43,7 @@ impl<O: Observer> Run<'_, O> {
         Ok(value)
     }
 
-    /// `links` end with the first operand.
+    /// Evaluates a long chain without recursion. The last element of `links` is the chain's first operand.
     fn long_chain(&mut self, mut links: Vec<&Expression>) -> Checked<Value> {
         let Some(first) = links.pop() else { return Ok(Value::None) };
         let mut value = self.value(first)?;
@@ -53,7 +54,8 @@ impl<O: Observer> Run<'_, O> {
         Ok(value)
     }
 
-    /// The value of a link whose head has the value `of`.
+    /// Evaluates one operator, field access, subscript or method call of a chain, given the value `of` of its
+    /// left operand.
     fn link(&mut self, of: Value, link: &Expression) -> Checked<Value> {
         if let Expression::Both(head, _) | Expression::Any(head, _) = link {
             self.note(Observation::Test(head, &of));
@@ -107,7 +109,8 @@ impl<O: Observer> Run<'_, O> {
         problem(field.spot, format!("{} has no field “{}”", self.kind(of), field.text))
     }
 
-    /// The place of a number in a list, tuple or range; negative ones count from the end.
+    /// Converts a Python index into a position in a list, tuple or range. Negative indices count from the
+    /// end.
     pub(super) fn place(&self, number: u32, place: &Value, spot: Spot) -> Checked<usize> {
         let len = self.heap.object(number).len() as i64;
         let Some(place) = place.number() else {

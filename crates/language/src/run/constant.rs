@@ -11,7 +11,7 @@ use crate::value::{Graph, Value};
 use stdx::phrase;
 
 impl Program {
-    /// True if these are the numbers with which the source was read.
+    /// True if this cluster size and these settings are the defaults with which the source was read.
     pub(crate) fn is_usual(&self, nodes: u16, settings: &[i64]) -> bool {
         nodes == self.usual_nodes
             && settings.iter().zip(&self.settings).all(|(set, own)| *set == own.1)
@@ -22,7 +22,7 @@ impl Program {
         self.value_in(function, self.usual_nodes, &[])
     }
 
-    /// The same for these nodes and settings.
+    /// Evaluates a top-level expression for this cluster size and these settings, as the one root of a graph.
     pub(crate) fn value_in(
         &self,
         function: &Function,
@@ -32,7 +32,7 @@ impl Program {
         self.run_outside(function, nodes, settings, |run, value| run.graph_of(value))
     }
 
-    /// The members of a tuple, a root each.
+    /// Evaluates a top-level tuple expression, and returns a graph with one root per member.
     pub(crate) fn members(
         &self,
         function: &Function,
@@ -83,8 +83,8 @@ impl<O: Observer> Run<'_, O> {
         }
     }
 
-    /// Each use gets objects of its own, so that no two fields share them. They are frozen, because
-    /// Python would show a change to all uses.
+    /// The value of a computed constant. Each use gets its own objects, so that no two fields share them.
+    /// They are immutable, because in Python a change would be visible to all uses.
     fn computed(&mut self, place: usize, computed: &Computed, spot: Spot) -> Checked<Value> {
         let first = self.heap.end();
         let Surroundings { nodes, settings, .. } = self.surroundings;

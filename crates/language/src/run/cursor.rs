@@ -1,4 +1,4 @@
-//! Going through values one by one, as they are at each turn.
+//! Iteration over values. Each iteration reads the collection in its current state.
 
 use super::itertools::Tuples;
 use super::{Observation, Observer, Run};
@@ -8,9 +8,10 @@ use crate::problem::{Checked, Spot, problem};
 use crate::tree::{Builtin, Call, Callee, Clause, Comprehension, Expression, Method, Shape};
 use crate::value::{Object, Value};
 
-/// A place in values that are gone through one by one, as they are at each turn.
+/// An iterator's position in a collection, which is read in its current state at each iteration.
 pub(super) enum Cursor {
-    /// An object, the next place, and for sets and dictionaries the size that must stay.
+    /// Iterates over an object. Holds the next index and, for sets and dictionaries, the size, which must not
+    /// change meanwhile.
     Object {
         number: u32,
         next: usize,
@@ -256,19 +257,19 @@ impl<O: Observer> Run<'_, O> {
         Ok(false)
     }
 
-    /// All values of an argument that is gone through.
+    /// Evaluates an iterable argument, and collects all its elements.
     pub(super) fn gathered(&mut self, of: &Expression, spot: Spot) -> Checked<Vec<Value>> {
         let cursor = self.cursor(of, spot)?;
         self.rest(cursor, spot)
     }
 
-    /// The same for a value.
+    /// Collects all elements of an iterable value.
     pub(super) fn members(&mut self, of: &Value, spot: Spot) -> Checked<Vec<Value>> {
         let cursor = self.cursor_of(of, spot)?;
         self.rest(cursor, spot)
     }
 
-    /// The value of an expression; of an iterator, a list.
+    /// Evaluates an expression. If it is an iterator, collects its elements into a list.
     pub(super) fn listed(&mut self, of: &Expression, spot: Spot) -> Checked<Value> {
         if !of.is_iterator() {
             return self.value(of);

@@ -1,4 +1,5 @@
-//! What designs add to a run: choices, assertions, history variables, and the inputs of properties.
+//! The interpreter's support for model checking: `choose`, assertions, history variables, and the arguments
+//! of properties.
 
 use std::mem::replace;
 
@@ -11,7 +12,7 @@ use crate::value::{Graph, Object, Value};
 
 pub(crate) const GHOST_IS_HIDDEN: &str = "only properties, “assert” and statements that write “ghost” \
     can read it: keep what a node needs in “my”";
-/// The most options of a choice that are named.
+/// The maximum number of options of a `choose` that are recorded in printed form.
 const OPTIONS_MAX: usize = 64;
 
 /// A reason to end early that is no mistake in the code.
@@ -24,13 +25,14 @@ pub(crate) enum Stop {
 /// The history variables during an event.
 #[derive(Default)]
 pub(crate) struct Ghost {
-    /// Their values, while they can be seen.
+    /// The values of the history variables, while the running code may access them.
     pub roots: Vec<Value>,
-    /// As the last statement that wrote them left them.
+    /// The history variables after the last statement that wrote them; `None` if none has.
     pub written: Option<Graph>,
-    /// While a handler sees them, it may not change the objects below this number.
+    /// While a handler's statement uses history variables, it may not change objects with a number below
+    /// this.
     pub floor: u32,
-    /// While a handler sees them, whether its statement writes them.
+    /// While a handler's statement uses history variables, whether it writes them; otherwise `None`.
     pub writes: Option<bool>,
 }
 
@@ -42,7 +44,8 @@ pub(crate) struct Trace {
     pub choices: Vec<Choice>,
     pub fair_choices: Vec<crate::FairChoice>,
     pub footprint: Option<crate::Footprint>,
-    /// Naming options has an account of its own, so that it cannot change an outcome.
+    /// The work spent on printing the options of `choose`. It is counted separately, so that recording them
+    /// cannot change an outcome.
     naming_work: u64,
 }
 

@@ -13,7 +13,7 @@ use crate::value::{Object, Value};
 pub(crate) const ONLY_OWN_FIELDS: &str =
     "a node changes its own fields only, which are those of “my”";
 
-/// The nodes beside the one that acts.
+/// The state of the other nodes while one node runs an action on `everyone`.
 #[derive(Clone, Default)]
 pub(crate) struct Others {
     /// The fields of each node, by number; none for the node that acts.

@@ -25,11 +25,12 @@ impl FairChoice {
     }
 }
 
-/// No search tries more outcomes in one step.
+/// The maximum number of outcomes recorded for one choice. No search tries more in one step.
 const OUTCOMES_MAX: usize = 1024;
 
 impl<O: Observer> Run<'_, O> {
-    /// Costs no work, so that a searched step and its replay meet the same limits.
+    /// Records a call of `choose(…, fair=True)`. This is charged no work, so that a step reaches the same
+    /// limits in a search and in its replay.
     pub(super) fn record_fair_choice(&mut self, options: u32, taken: usize, spot: Spot) {
         let work = self.heap.work();
         let earlier_calls = self.trace.fair_choices.iter().filter(|it| it.spot == spot).count();

@@ -186,7 +186,7 @@ impl<O: Observer> Run<'_, O> {
                 problem(spot, format!("{value} is not in it"))
             }
             (Object::Set(_), Method::Add, 1) => {
-                // `find` accepts a set, which cannot be a member.
+                // The lookup with `find` accepts a set as its key, but a set cannot be a member of a set.
                 if let Some(Object::Set(_)) = self.object(&given[0]) {
                     self.hashable(&given[0], spot)?;
                 }
@@ -298,7 +298,8 @@ impl<O: Observer> Run<'_, O> {
         }
     }
 
-    /// Takes what is at a place out of a list, set or dictionary; of a dictionary the key is returned.
+    /// Removes and returns the element at an index of a list, set or dictionary. For a dictionary it returns
+    /// the key.
     fn taken(&mut self, number: u32, place: usize, spot: Spot) -> Checked<Value> {
         self.spend(self.heap.object(number).len() / 8, spot)?;
         Ok(match self.mutable(number, spot)? {

@@ -11,7 +11,7 @@ use crate::value::Value;
 pub(crate) enum Observation<'a> {
     /// A function of the program is called with these arguments.
     Call(u16, &'a [Value]),
-    /// It ends.
+    /// A function of the program ends.
     Exit {
         has_failed: bool,
     },
@@ -31,13 +31,13 @@ pub(crate) enum Observation<'a> {
     Result(Option<&'a Target>, Option<&'a Expression>, &'a Value),
     /// An expression has been computed.
     Value(&'a Expression, &'a Value),
-    /// Its value serves as a condition.
+    /// An expression's value is used as a condition.
     Test(&'a Expression, &'a Value),
     /// The two sides of the comparison operator at this place.
     Operands(Spot, [&'a Value; 2]),
-    /// A built-in function is about to go through this argument.
+    /// A built-in function is about to iterate over this argument.
     Fold(Builtin, &'a Expression),
-    /// A loop within an expression begins, makes a turn, or ends.
+    /// A loop within an expression begins. The next two variants report each of its iterations and its end.
     ClauseStart,
     ClauseTurn,
     ClauseEnd,

@@ -5,7 +5,7 @@ use crate::problem::{Checked, Spot, problem};
 use crate::tree::{Ends, Expression};
 use crate::value::{Object, Value};
 
-/// The places of a slice.
+/// The indices that a slice selects.
 #[derive(Clone, Copy)]
 struct Places {
     first: i64,

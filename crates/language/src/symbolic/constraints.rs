@@ -31,7 +31,7 @@ impl Constraints {
         let variables = next + usize::from(more.iter().any(|term| term.mentions(next)));
         let mut terms = [&self.terms, more].concat();
         let Some(solution) = solve(&terms, variables)? else { return Ok(None) };
-        // From the end, so that an inequality that adds nothing leaves the list as it was.
+        // Redundant inequalities are removed from the end, so that adding one leaves the list unchanged.
         for index in (0..terms.len()).rev() {
             terms[index] = terms[index].complement();
             match solve(&terms, variables) {

@@ -11,9 +11,10 @@ use super::term::{Atom, Bound, Term};
 /// Thresholds for the gaps between moments: no guard distinguishes two gaps at or above its threshold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Horizon {
-    /// For the gap between time zero and the first moment. Zero makes all shifts of a state equal.
+    /// The threshold for the gap between time zero and the first clock reading. If it is zero, states that
+    /// differ only by a shift in time are equal.
     start: i128,
-    /// For all other gaps; at least `start`.
+    /// The threshold for the gaps between consecutive clock readings; at least `start`.
     span: i128,
 }
 
@@ -24,8 +25,8 @@ impl Default for Horizon {
 }
 
 impl Horizon {
-    /// The least horizon that covers this one and a guard `term >= 0`; `None` if the guard is no bound on a
-    /// distance. Distances of `never` or more do not occur.
+    /// The smallest thresholds that cover both `self` and a guard `term >= 0`; `None` if the guard is not a
+    /// bound on the distance between two times. Distances of `never` or more are assumed not to occur.
     #[must_use]
     pub fn covering(self, guard: &Term, never: i128) -> Option<Self> {
         let Some(later) = guard.last_variable() else { return Some(self) };
@@ -42,12 +43,12 @@ impl Horizon {
         Some(Horizon { start, span: self.span.max(distance) })
     }
 
-    /// A time that is long for every guard, and at least one.
+    /// A duration, at least one, from which on no guard can distinguish two gaps between clock readings.
     pub fn span(self) -> i128 {
         self.span
     }
 
-    /// The guard which says that the gap before a moment is long.
+    /// The guard which says that the gap before this clock reading is at or above its threshold.
     fn is_long(self, moment: usize) -> Term {
         distance(moment, moment + 1).offset(-self.before(moment))
     }
@@ -72,8 +73,9 @@ impl Constraints {
         Some((canonical(&terms, kept.len())?, kept))
     }
 
-    /// A guard on which to split before [`Constraints::extrapolated`], if a bound has outgrown the horizon
-    /// although none of its gaps is known to be long.
+    /// A guard on which to split the state before [`Constraints::extrapolated`]. There is one if a bound on a
+    /// distance exceeds the sum of the thresholds of the gaps that it spans, while one of those gaps may be
+    /// either below or above its threshold.
     pub fn open_gap(&self, horizon: Horizon) -> Option<Term> {
         let (bounds, _) = Differences::of(&self.terms, self.solution.len());
         let points = self.solution.len() + 1;
@@ -90,7 +92,8 @@ impl Constraints {
         Some(horizon.is_long(moment))
     }
 
-    /// The constraints in which each long gap may have any length that is long.
+    /// Widens the constraints so that each gap known to be at or above its threshold may have any length at
+    /// or above it.
     pub fn extrapolated(&self, horizon: Horizon) -> Option<Self> {
         let (moments, mut wider) = (self.solution.len(), self.clone());
         for moment in 0..moments {
@@ -128,7 +131,8 @@ pub fn solution_of(terms: &[Term], variables: usize) -> Option<Vec<i128>> {
     solve(&terms, variables).ok()?
 }
 
-/// The inequalities that some value of a variable satisfies; `None` unless each is a plain bound on it.
+/// Eliminates a variable: returns the inequalities under which some value of it satisfies `terms`. `None`
+/// unless each term that mentions it is a plain bound on it.
 fn eliminated(terms: &[Term], variable: usize) -> Option<Vec<Term>> {
     let (mut rest, mut lower, mut upper) = (Vec::new(), Vec::new(), Vec::new());
     for term in terms {
@@ -145,7 +149,8 @@ fn eliminated(terms: &[Term], variable: usize) -> Option<Vec<Term>> {
     Some(rest)
 }
 
-/// Satisfiable inequalities in a form that depends only on their solutions, if all bound differences.
+/// Normalises satisfiable inequalities. If all of them are bounds on differences, the result depends only on
+/// their set of solutions.
 fn canonical(terms: &[Term], variables: usize) -> Option<Constraints> {
     let (bounds, others) = Differences::of(terms, variables);
     let solution = (1..=variables).map(|point| bounds.least(0, point).max(0)).collect();

@@ -20,10 +20,10 @@ struct Row {
     constant: i128,
 }
 
-/// Small values of so many variables for which no term is negative, if there are any.
+/// Finds small values for `variables` variables such that no term is negative; `None` if there are none.
 pub(super) fn solve(terms: &[Term], variables: usize) -> Result<Option<Vec<i128>>, TooHard> {
     let (mut rows, unknowns) = linear_rows(terms, variables);
-    // Earlier moments are eliminated later, so they get their values first.
+    // Variables for earlier clock readings are eliminated later, so they get their values first.
     let mut remaining: Vec<usize> = (0..variables).rev().chain(variables..unknowns).collect();
     let mut eliminated = Vec::new();
     while simplify(&mut rows) {

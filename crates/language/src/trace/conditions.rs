@@ -1,9 +1,10 @@
-//! The conditions of one line. Of those in a comprehension, only the turn that decided `all` or `any` stays.
+//! Collects the conditions evaluated in one line. For a comprehension, it keeps only those of the iteration
+//! that decided `all` or `any`.
 
 use super::{Condition, Variable};
 use crate::tree::{Builtin, Callee, Comparison, Expression, Shape};
 
-/// What was seen in a line, or in one turn of a loop within it.
+/// The conditions and deciding variables recorded in a line, or in one iteration of a loop within it.
 #[derive(Default)]
 pub(super) struct Findings {
     pub conditions: Vec<Condition>,
@@ -13,7 +14,7 @@ pub(super) struct Findings {
 #[derive(Default)]
 struct Clause {
     turn: Findings,
-    /// In the first clause of a comprehension, the first turn that decided it.
+    /// The findings of the first iteration that decided the comprehension. Only its first clause holds them.
     decisive: Option<Findings>,
 }
 
@@ -23,7 +24,8 @@ pub(super) struct Conditions {
     clauses: Vec<Clause>,
 }
 
-/// The truth of an element that decides a built-in function.
+/// The truth value of an element that decides the result: true for `any`, false for `all`, and `None` for
+/// other functions.
 pub(super) fn decisive_truth(builtin: Builtin) -> Option<bool> {
     matches!(builtin, Builtin::All | Builtin::Any).then_some(builtin == Builtin::Any)
 }
@@ -50,7 +52,8 @@ pub(super) fn is_condition(expression: &Expression) -> bool {
     }
 }
 
-/// The sign that is true of the operands of a comparison. Sets are ordered only partially.
+/// The operator that describes the actual relation between the operands of a comparison, given whether the
+/// comparison held. Sets are only partially ordered.
 pub(super) fn relation(how: Comparison, holds: bool, are_sets: bool) -> &'static str {
     let signs = match (how, are_sets) {
         (Comparison::Equal, _) => ["≠", "="],
@@ -83,10 +86,11 @@ impl Conditions {
         self.clauses.last_mut().map_or(&mut self.line, |clause| &mut clause.turn)
     }
 
-    /// A condition replaces those within it, except for the witness of a quantifier.
+    /// Records a condition in place of those nested in it. An `all` or `any` instead keeps the nested
+    /// conditions that decided it.
     pub fn add(&mut self, expression: &Expression, mut new: Condition) {
         let all = &mut self.innermost().conditions;
-        // Those within it were the last to be computed.
+        // The nested conditions were evaluated last, so they are at the end of the list.
         let outside = all.iter().rposition(|it| it.end <= new.start || new.end <= it.start);
         let first = outside.map_or(0, |index| index + 1);
         if let Some(inner) = all.get_mut(first) {
@@ -109,7 +113,8 @@ impl Conditions {
         *self.innermost() = Findings::default();
     }
 
-    /// The present turn of the last `clauses` decides their comprehension, unless an earlier one has.
+    /// Records the current iteration of the innermost `clauses` clauses as the one that decided their
+    /// comprehension, unless an earlier one did.
     pub fn decide(&mut self, clauses: usize, witnesses: Vec<Variable>) {
         let first = self.clauses.len() - clauses;
         let mut found = Findings { witnesses, conditions: Vec::new() };

@@ -1,5 +1,5 @@
-//! Where statements and conditions begin and end. The tree has one place for each, and the tokens around
-//! that tell the rest.
+//! Finds where statements and conditions begin and end in the source. The syntax tree has only one position
+//! for each, so the extent is derived from the surrounding tokens.
 
 use crate::parse::is_reserved;
 use crate::problem::Spot;
@@ -15,7 +15,7 @@ pub(super) struct Layout {
     source: String,
     /// The first byte of each line.
     offsets: Vec<usize>,
-    /// Without indentation, and with one token for an f-string.
+    /// The source's tokens, without those for indentation, and with a single token for each f-string.
     tokens: Vec<(Token, Spot)>,
     logical_lines: Vec<LogicalLine>,
 }
@@ -35,7 +35,8 @@ fn is_word(token: &Token, word: &str) -> bool {
     matches!(token, Token::Name(name) if **name == *word)
 }
 
-/// The number of these tokens that belong to a condition. `opening` are the brackets that lead inwards.
+/// Counts the leading tokens that belong to a condition. `opening` lists the brackets that increase the
+/// nesting depth in the direction of the scan.
 fn extent(tokens: &mut dyn Iterator<Item = &(Token, Spot)>, opening: &str) -> usize {
     let mut depth = 0;
     let belongs = |(token, _): &&(Token, Spot)| match token {
@@ -121,7 +122,7 @@ impl Layout {
     /// See [`super::Tracer::highlights`].
     pub fn highlights(&self) -> Vec<(&'static str, Spot, u32)> {
         let (mut found, mut tokens) = (Vec::new(), self.tokens.iter().peekable());
-        // Of the last keyword or string. After it, “#” can only begin a comment.
+        // The end of the last keyword or string. After it, “#” can only begin a comment.
         let mut end = Spot::default();
         for (line, text) in (1..).zip(self.source.lines()) {
             let line_end = Spot { line, column: text.chars().count() as u32 + 1 };

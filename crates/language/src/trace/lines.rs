@@ -7,7 +7,7 @@ use stdx::sorted_map::SortedSet;
 
 use super::{LINES_MAX, Line};
 
-/// The position of a line among all that began.
+/// The position of an executed line in the order in which lines began.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Ticket {
     position: usize,

@@ -10,9 +10,9 @@ use crate::{Effect, Graph, Message, NodeNumbers, Object, Program, Value};
 
 /// The most bytes of a field that are compared: 25 for each value that a node may keep.
 const FIELD_BYTES_MAX: usize = 25 * crate::NODE_VALUES_MAX;
-/// The most bytes of values in one trace. After them, it has only numbers and no conditions.
+/// The maximum bytes of printed values in one trace. Beyond it, the trace has only numbers and no conditions.
 const TRACE_BYTES_MAX: usize = 4 << 20;
-/// A value may contain itself.
+/// The maximum nesting depth that is printed, needed because a value may contain itself.
 const DEPTH_MAX: u32 = 32;
 
 /// A text cut to [`VALUE_CHARS_MAX`] characters.
@@ -71,7 +71,8 @@ impl<'a> Printer<'a> {
         abridged(&text)
     }
 
-    /// `roots` are those of a node, or none.
+    /// Prints a node's fields and the history variables. `roots` holds the node's values, and is empty if
+    /// there is no node.
     pub fn fields(&self, heap: &Heap, roots: &[Value], ghost: Option<&Graph>) -> Vec<Variable> {
         let whole = |heap: &Heap, value: &Value, numbers: NodeNumbers| {
             let mut text = String::new();
@@ -130,7 +131,8 @@ impl<'a> Printer<'a> {
         (0..self.nodes.into()).contains(number).then(|| format!("n{}", number + 1))
     }
 
-    /// Leaves out the members beyond so many bytes of `text`, or so many levels.
+    /// Appends a value to `text`, leaving out the members beyond a limit on the length of `text` or on the
+    /// nesting depth.
     fn print(
         &self,
         heap: &Heap,

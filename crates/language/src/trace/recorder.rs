@@ -22,7 +22,7 @@ use crate::{NodeNumbers, Object, Program, Spot, Value};
 /// The most bytes of fields that are printed in order to find the changes of lines. A list may have several
 /// names, so any write can change any field.
 const COMPARED_BYTES_MAX: usize = 4 << 20;
-/// What a condition counts as beside its values.
+/// The bytes that each condition counts towards the trace's size limit, in addition to its printed values.
 const CONDITION_BYTES: usize = 32;
 
 type Run<'a, 'b, 'c> = crate::run::Run<'a, &'b RefCell<Recorder<'c>>>;
@@ -36,7 +36,8 @@ struct Frame {
     conditions: Conditions,
     /// The operands of the comparisons that are being computed.
     operands: Vec<(Spot, [Value; 2])>,
-    /// The lists that this line gives to `all` or `any`, each with the truth that decides.
+    /// The lists that this line passes to `all` or `any`, each with the truth value of an element that would
+    /// decide the result.
     quantified: SortedMap<Spot, bool>,
     /// The variables of the `for` statements around the line, with the first and the last line of each.
     loops: Vec<([u32; 2], Vec<Variable>)>,
@@ -51,12 +52,12 @@ pub(super) struct Recorder<'a> {
     trace: Trace,
     lines: Lines,
     frame: Frame,
-    /// The frames around it. The first one stands for the world.
+    /// The frames of the calling functions. The first one stands for the simulator.
     callers: Vec<Frame>,
-    /// As they were last printed.
+    /// The fields as they were last printed, to detect changes.
     fields: Vec<Variable>,
     is_written: bool,
-    /// The values that the step found: arguments, the clock, and fields that it had not changed yet.
+    /// The values that the step read as inputs: arguments, the clock, and fields that it had not changed yet.
     pub inputs: Vec<Variable>,
     changed: Vec<Arc<str>>,
     compared_bytes: usize,
@@ -138,7 +139,8 @@ impl<'a> Recorder<'a> {
             self.leave();
         }
         let (mut lines, is_abridged) = self.lines.finish();
-        // The size of a node is checked after its handler.
+        // An error can arise after the handler has returned, when the node's size is checked. It is attached
+        // to the last line.
         if let (Some(last), Some(_)) = (lines.last_mut(), &error) {
             last.error = error;
         }
@@ -453,7 +455,7 @@ impl<'a> Recorder<'a> {
         for (index, ((how, right, _), (_, sides))) in links.iter().zip(&operands).enumerate() {
             let right = self.facts_of(right).1;
             let left = replace(&mut previous, right.clone());
-            // Both sides are in one notation: “n1 = 0” would look false.
+            // Both sides are printed as node names or both as numbers, because “n1 = 0” would look false.
             let numbers = match how {
                 _ if links.len() > 1 => Default::default(),
                 Comparison::In | Comparison::NotIn

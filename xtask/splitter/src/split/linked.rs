@@ -27,7 +27,7 @@ pub struct Uses {
     /// The functions that it calls.
     pub calls: BTreeSet<u32>,
     pub globals: BTreeSet<u32>,
-    /// The functions and values whose places it knows.
+    /// The functions and static values whose table index or address it takes.
     pub named: BTreeSet<Thing>,
 }
 
@@ -35,15 +35,15 @@ pub struct Uses {
 pub struct Value<'a> {
     pub end: u32,
     pub name: &'a str,
-    /// Nobody writes to it, so that two modules may hold it and it may come late.
+    /// True if the value is never written, so that several modules may contain it and it may be loaded late.
     pub is_constant: bool,
 }
 
-/// A piece of the data.
+/// A data segment of the module.
 struct Segment<'a> {
     address: u32,
     bytes: &'a [u8],
-    /// Its place in the file.
+    /// The segment's offset in the file.
     position: usize,
 }
 
@@ -55,7 +55,7 @@ enum Symbol {
         address: u32,
         size: u32,
     },
-    /// Memory that is zero at first, which every module finds there.
+    /// Zero-initialised memory, which no module has to fill.
     Zeros,
     Other,
 }
@@ -77,7 +77,7 @@ pub struct Linked<'a> {
     pub memory_size: u64,
     pub exports: BTreeMap<&'a str, u32>,
     pub start: Option<u32>,
-    /// The functions of the table by place.
+    /// The function in each slot of the indirect function table.
     pub table: BTreeMap<u32, u32>,
     data: Vec<Segment<'a>>,
     /// The static values by address.
@@ -89,10 +89,10 @@ pub struct Linked<'a> {
 }
 
 impl<'a> Linked<'a> {
-    /// Reads what the linker wrote.
+    /// Parses the linker's output.
     ///
     /// # Errors
-    /// It does not tell its symbols or where it put them, or is not as the compiler writes it.
+    /// The module lacks its symbols or relocations, or does not have the form that the compiler produces.
     pub fn read(module: &'a [u8]) -> Result<Self> {
         let mut linked = Linked { bytes: module, ..Linked::default() };
         let (mut symbols, mut segment_names) = (Vec::new(), BTreeMap::new());
@@ -280,7 +280,7 @@ impl<'a> Linked<'a> {
                 _ => Symbol::Other,
             });
         }
-        // Two values that share bytes, as strings may that end alike, are one.
+        // Values that overlap, as strings with a common suffix may, are merged into one.
         values.sort_by_key(|(address, value)| (*address, value.end));
         let mut last: Option<u32> = None;
         for (address, value) in values {
@@ -295,7 +295,7 @@ impl<'a> Linked<'a> {
         Ok(found)
     }
 
-    /// Notes what a section's addresses and places in the table stand for.
+    /// Records which function or value each relocated address or table index in a section refers to.
     fn read_relocations(
         &mut self,
         section: &RelocSectionReader<'a>,
@@ -324,8 +324,8 @@ impl<'a> Linked<'a> {
         Ok(())
     }
 
-    /// The target of the number at a relocation; nothing where it can be no address or place. Makes sure
-    /// that the number is the one that its symbol has.
+    /// The function or value that a relocation refers to; `None` if it is neither an address nor a table
+    /// index. Checks that the number stored at the relocation matches its symbol.
     fn meant(
         &self,
         entry: &RelocationEntry,
@@ -338,7 +338,8 @@ impl<'a> Linked<'a> {
             Type::MemoryAddrLeb => reader.read_var_u32()?,
             Type::MemoryAddrSleb | Type::TableIndexSleb => reader.read_var_i32()? as u32,
             Type::MemoryAddrI32 | Type::TableIndexI32 => reader.read_u32()?,
-            // The code itself names the callee and its type.
+            // These relocations are skipped, because the instructions themselves name the callee and its
+            // type.
             Type::FunctionIndexLeb
             | Type::TypeIndexLeb
             | Type::GlobalIndexLeb
@@ -377,7 +378,7 @@ impl<'a> Linked<'a> {
         self.pointers.range(start..end).map(|(address, thing)| (*address, *thing))
     }
 
-    /// The pieces of the data, each with its address.
+    /// The data segments, each with its address.
     pub fn data(&self) -> impl Iterator<Item = (u32, &'a [u8])> {
         self.data.iter().map(|segment| (segment.address, segment.bytes))
     }
@@ -395,7 +396,7 @@ impl<'a> Linked<'a> {
         Some(u32::from_le_bytes(self.bytes_at(address, 4)?.try_into().ok()?))
     }
 
-    /// A name as people write it.
+    /// The human-readable name of a function or static value.
     pub fn name(&self, thing: Thing) -> String {
         let name = match thing {
             Thing::Function(function) => self.names.get(&function).copied(),

@@ -21,15 +21,16 @@ pub struct Own {
     pub values: BTreeMap<u32, u32>,
 }
 
-/// Everything reached by some module, each with the modules, `None` for the core, and what each reaches it
-/// through.
+/// For each reachable function or value: the modules that reach it (`None` for the core), each with the
+/// function or value through which it does.
 pub type Reached<'p> = BTreeMap<Thing, BTreeMap<Option<&'p str>, Thing>>;
 
-/// The way from the core to the protocols. No other part of the module calls what lies behind it.
+/// The protocol registry, which is the core's only route to the protocols' code.
 pub struct Registry<'a> {
-    /// The registry and the tables of methods that it names: their functions are the protocols' own.
+    /// The addresses of the registry and of the vtables that it names. The functions that they point to
+    /// belong to the protocols.
     doors: BTreeSet<u32>,
-    /// Those functions, by protocol.
+    /// The functions that the registry and its vtables point to, by protocol.
     pub protocols: BTreeMap<&'a str, Vec<u32>>,
 }
 
@@ -57,7 +58,7 @@ impl<'a> Registry<'a> {
                         registry.doors.insert(value);
                         functions.extend(linked.functions_in(value));
                     }
-                    // A text is an address and a length.
+                    // A string is stored as an address followed by a length.
                     Thing::Value(_) => ids.push((linked.word_at(at), linked.word_at(at + 4))),
                 }
             }
@@ -72,7 +73,7 @@ impl<'a> Registry<'a> {
 }
 
 impl<'a> Linked<'a> {
-    /// The functions whose places are in a value.
+    /// The functions that the static value at this address points to.
     fn functions_in(&self, start: u32) -> impl Iterator<Item = u32> {
         self.pointers(start).filter_map(|(_, thing)| match thing {
             Thing::Function(function) => Some(function),
@@ -80,7 +81,7 @@ impl<'a> Linked<'a> {
         })
     }
 
-    /// True if wasm-bindgen puts something of its own where a function is called.
+    /// True if wasm-bindgen replaces the calls of this function with its own code.
     pub fn is_bound(&self, function: u32) -> bool {
         self.uses(function).is_none_or(|uses| {
             let names = uses.calls.iter().filter_map(|called| self.imports.get(*called as usize));
@@ -88,7 +89,8 @@ impl<'a> Linked<'a> {
         })
     }
 
-    /// The function that is exported under a name, behind which wasm-bindgen's macros put a number.
+    /// The function exported under this name, ignoring the hexadecimal suffix that wasm-bindgen's macros
+    /// append.
     pub fn exported(&self, name: &str) -> Result<u32> {
         let is_it = |(exported, _): &(&&str, &u32)| {
             let rest = exported.strip_prefix(name);
@@ -102,9 +104,9 @@ impl<'a> Linked<'a> {
         }
     }
 
-    /// For each part and protocol the functions and values that it reaches and the core does not. What
-    /// several reach is in each of their modules: only constants are given away, so that it does not matter
-    /// when.
+    /// For each part and protocol, the functions and values that it reaches and the core does not. What
+    /// several of them reach is copied into each of their modules. Only constant values leave the core, so
+    /// the order of loading does not matter.
     pub fn owned<'p>(&self, reached: &Reached<'p>) -> BTreeMap<&'p str, Own> {
         let mut owned: BTreeMap<&str, Own> = BTreeMap::new();
         for (thing, by) in reached.iter().filter(|(thing, _)| self.may_go(**thing)) {
@@ -126,7 +128,7 @@ impl<'a> Linked<'a> {
         owned
     }
 
-    /// True if something may lie in another module than the core.
+    /// True if a function or value may be moved out of the core.
     pub fn may_go(&self, thing: Thing) -> bool {
         match thing {
             Thing::Function(function) => !self.is_bound(function),
@@ -134,7 +136,7 @@ impl<'a> Linked<'a> {
         }
     }
 
-    /// Finds out who reaches what.
+    /// Computes which modules reach each function and value.
     ///
     /// # Errors
     /// A part has an export that the module lacks.
@@ -161,8 +163,8 @@ impl<'a> Linked<'a> {
         Ok(reached)
     }
 
-    /// Everything that is reached from these functions without going through a door, each with what it was
-    /// first seen in; the functions themselves with themselves.
+    /// Everything reachable from `roots` without following the function pointers in the values `doors`. Each
+    /// item is mapped to the item from which it was first reached, and each root to itself.
     fn reached_from(&self, roots: &[u32], doors: &BTreeSet<u32>) -> BTreeMap<Thing, Thing> {
         let mut reached: BTreeMap<Thing, Thing> =
             roots.iter().map(|root| (Thing::Function(*root), Thing::Function(*root))).collect();
@@ -193,7 +195,8 @@ impl<'a> Linked<'a> {
     }
 }
 
-/// True for what follows an export's name before wasm-bindgen takes it away.
+/// True for the suffix of an export's name that wasm-bindgen later removes: an underscore and 16 hexadecimal
+/// digits.
 fn is_number_of_a_crate(rest: &str) -> bool {
     let digits = rest.strip_prefix('_').unwrap_or_default();
     digits.len() == 16 && digits.bytes().all(|byte| byte.is_ascii_hexdigit())

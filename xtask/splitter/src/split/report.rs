@@ -17,9 +17,9 @@ pub struct Question<'q> {
     pub name: &'q str,
 }
 
-/// Without a question a line for each function and static value, the largest first: its bytes as compiled,
-/// the modules that hold it, and its name. With one, how the module reaches the largest function of that
-/// name, from there back to an exported one or a protocol's.
+/// Without a question, lists each function and static value, the largest first: its compiled size in bytes,
+/// the modules that contain it, and its name. With a question, shows how the module reaches the largest
+/// function of that name, as a chain from that function back to an export or a protocol's function.
 pub fn report(
     linked: &Linked<'_>,
     reached: &Reached<'_>,

@@ -1,4 +1,4 @@
-//! Writes the modules that another was taken apart into.
+//! Writes the core and the other WebAssembly modules that result from the split.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,21 +17,22 @@ use super::linked::{Linked, Thing};
 use super::owned::Own;
 use super::{CORE, Part, TABLE};
 
-/// The exported function that throws what a part is missing, called with the place of the part.
+/// The name of the exported function that throws the error for a part that is not loaded yet. It is called
+/// with the part's index.
 const MISSING: &str = "partMissing";
-/// Data between two pieces that is so short is written rather than left out.
+/// The length in bytes up to which a gap between two data segments is written out rather than skipped.
 const GAP_BYTES: u32 = 12;
-/// The section that says which features of WebAssembly the code uses: tools go by it.
+/// The name of the custom section that tells tools which WebAssembly features the code uses.
 const FEATURES: &str = "target_features";
 /// The section with what wasm-bindgen must know.
 const BINDINGS: &str = "__wasm_bindgen_unstable";
 
-/// An export that is a part's: a call through the table.
+/// An export whose code has moved into a lazily loaded part. The core calls it through the table.
 pub struct Late {
     function: u32,
-    /// Its place in the table.
+    /// The index of the function's slot in the table.
     place: u32,
-    /// The place of the part in the list of parts.
+    /// The index of the part in the list of parts.
     part: u32,
 }
 
@@ -103,14 +104,14 @@ pub fn shared(linked: &Linked<'_>, owned: &BTreeMap<&str, Own>) -> BTreeSet<u32>
     owned.values().flat_map(|own| needs(linked, own).0).collect()
 }
 
-/// The functions that the core has beside those of the compiler: they follow the others.
+/// The functions that the splitter adds to the core. They are numbered after the compiled ones.
 struct Added {
     first: u32,
     functions: Vec<(u32, Function)>,
 }
 
 impl Added {
-    /// Adds a function that hands its parameters on.
+    /// Adds a function that forwards its parameters to the call in `target`.
     fn through(&mut self, linked: &Linked<'_>, signature: u32, target: &[Instruction<'_>]) -> u32 {
         let mut function = Function::new([]);
         for parameter in 0..linked.types[signature as usize].params().len() as u32 {
@@ -128,7 +129,8 @@ impl Added {
     }
 }
 
-/// The module without what is gone, and with what the others need made known.
+/// Writes the core module: without the functions and values that moved out, and with exports for what the
+/// other modules need.
 pub fn core(linked: &Linked<'_>, owned: &BTreeMap<&str, Own>, late: &[Late]) -> Result<Vec<u8>> {
     let gone: BTreeSet<u32> = owned.values().flat_map(|own| &own.functions).copied().collect();
     let kept = (0..linked.signatures.len() as u32).filter(|function| !gone.contains(function));
@@ -136,7 +138,8 @@ pub fn core(linked: &Linked<'_>, owned: &BTreeMap<&str, Own>, late: &[Late]) -> 
     let mut numbers: BTreeMap<u32, u32> = kept.iter().copied().zip(0..).collect();
     let mut added = Added { first: kept.len() as u32, functions: Vec::new() };
 
-    // Each late export calls what stands in its place of the table: at first what throws.
+    // Each export that moved into a part becomes a call through its table slot, which initially holds a
+    // function that throws.
     let mut places: BTreeMap<u32, u32> = (linked.table.iter())
         .filter_map(|(place, function)| Some((*place, *numbers.get(function)?)))
         .collect();
@@ -156,8 +159,8 @@ pub fn core(linked: &Linked<'_>, owned: &BTreeMap<&str, Own>, late: &[Late]) -> 
         places.insert(*place, added.add(type_index, Function::new([]), &throws));
     }
 
-    // The core's exports to the other modules. wasm-bindgen changes calls, not exports: what it puts
-    // something else in the place of is called by a function that is exported instead.
+    // The core's exports for the other modules. wasm-bindgen rewrites calls but not exports, so a function
+    // that it replaces is exported through a wrapper that calls it.
     let mut exported: BTreeMap<String, (ExportKind, u32)> = BTreeMap::new();
     let shared = shared(linked, owned);
     for own in owned.values() {
@@ -218,7 +221,8 @@ pub fn core(linked: &Linked<'_>, owned: &BTreeMap<&str, Own>, late: &[Late]) -> 
             Payload::ElementSection(_) => {
                 out.section(&elements(&places));
             }
-            // Nothing copies data when it runs, so nobody asks for the count of its pieces.
+            // The count of data segments is dropped, because only instructions that copy segments at run time
+            // need it, and there are none.
             Payload::DataCountSection { .. } => {}
             Payload::DataSection(_) => {
                 let moved = owned.values().flat_map(|own| &own.values);
@@ -275,7 +279,7 @@ fn name_section(names: &BTreeMap<u32, String>) -> NameSection {
     section
 }
 
-/// The data without these stretches.
+/// The data segments without the address ranges in `moved`.
 fn without<'a>(linked: &Linked<'a>, moved: &BTreeMap<u32, u32>) -> Vec<(u32, &'a [u8])> {
     let mut kept = Vec::new();
     for (start, bytes) in linked.data() {
@@ -299,13 +303,13 @@ fn without<'a>(linked: &Linked<'a>, moved: &BTreeMap<u32, u32>) -> Vec<(u32, &'a
     kept
 }
 
-/// The data of these stretches.
+/// The data in these address ranges, as segments.
 fn within<'a>(linked: &Linked<'a>, own: &BTreeMap<u32, u32>) -> Vec<(u32, &'a [u8])> {
     let pieces = joined(linked, own).into_iter();
     pieces.filter_map(|(from, to)| Some((from, linked.bytes_at(from, to - from)?))).collect()
 }
 
-/// Stretches with nothing but padding between them as one.
+/// Merges address ranges that are separated only by padding.
 fn joined(linked: &Linked<'_>, stretches: &BTreeMap<u32, u32>) -> Vec<(u32, u32)> {
     let next = |address: u32| linked.values.range(address..).next().map(|(start, _)| *start);
     let mut joined: Vec<(u32, u32)> = Vec::new();
@@ -403,7 +407,8 @@ pub fn part(
     Ok(out.finish())
 }
 
-/// Segments that put functions into their places of the table, one for each run of places.
+/// Builds the element segments that put functions into their table slots, one segment for each run of
+/// consecutive slots.
 pub fn elements(places: &BTreeMap<u32, u32>) -> ElementSection {
     let mut runs: Vec<(u32, Vec<u32>)> = Vec::new();
     for (place, function) in places {
@@ -420,7 +425,8 @@ pub fn elements(places: &BTreeMap<u32, u32>) -> ElementSection {
     section
 }
 
-/// The bytes of a function when numbers are as short as they can be, which the linker leaves long.
+/// The size of a function in bytes, with its integers in their shortest encoding. The linker leaves them
+/// padded.
 pub fn size(linked: &Linked<'_>, function: u32) -> Result<usize> {
     let mut section = CodeSection::new();
     if let Some(body) = linked.body(function) {

@@ -10,9 +10,10 @@ use crate::tree::{
 };
 use crate::value::{FROZENSET, Graph, Object, Value};
 
-/// The most expressions that are visited in all passes. A program that needs more gets no names.
+/// The maximum number of expressions visited over all passes. For a program that needs more, no numbers are
+/// shown as node names.
 const VISITS_MAX: u32 = 100_000;
-/// An expression that lies deeper may be anything.
+/// The maximum nesting depth analysed. A deeper expression gets the type `Any`.
 const NESTING_MAX: u32 = 60;
 /// An initial value with more members may be anything.
 const MEMBERS_MAX: usize = 16;
@@ -20,7 +21,7 @@ const MEMBERS_MAX: usize = 16;
 /// The types of a program's fields and variables.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Inferred {
-    /// As the roots of a node: its number, then its fields.
+    /// The types of a node's values, in the order in which they are stored: its number, then its fields.
     fields: Vec<Type>,
     /// For each function, its inputs first and its result last.
     variables: Vec<Vec<Type>>,
@@ -138,11 +139,11 @@ fn of_record(call: &Call, arguments: &[Type]) -> Type {
     Type::tuple(fields)
 }
 
-/// A place that has a type.
+/// A storage location, such as a field or a variable, for which a type is inferred.
 #[derive(Clone, Copy)]
 enum Slot {
     Field(usize),
-    /// A function, and the place among its variables.
+    /// The index of a function, and the index of one of its variables.
     Variable(usize, usize),
 }
 
@@ -429,7 +430,8 @@ impl<'a> Pass<'a> {
                 self.either(left, right);
                 Type::Neutral
             }
-            // A neighbour on the ring. Other remainders, such as a distance, are plain numbers.
+            // `(node + 1) % node_count()` and the like give a neighbour on a ring, which is a node. Other
+            // remainders, such as a distance, are plain numbers.
             Expression::Binary(Operator::Remainder, left, right, _) if is_node_count(right) => {
                 match &**left {
                     Expression::Binary(Operator::Add | Operator::Subtract, node, by, _)

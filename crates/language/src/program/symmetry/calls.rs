@@ -1,4 +1,4 @@
-//! The walk through calls of functions.
+//! The part of the symmetry analysis that visits function calls.
 
 use super::checks::{Check, Rule};
 use super::idioms::mode_of;
@@ -50,7 +50,7 @@ impl Walk<'_> {
         record
     }
 
-    /// The values for so many inputs.
+    /// Visits a call's arguments, and returns a value for each of the callee's `count` parameters.
     fn arguments(&mut self, call: &Call, count: usize) -> Vec<Id> {
         let mut values = Vec::new();
         for (index, argument) in call.arguments.iter().enumerate() {
@@ -163,7 +163,8 @@ impl Walk<'_> {
         }
     }
 
-    /// A function of one collection. `call` has its further arguments.
+    /// Visits a built-in function that takes one collection, such as `max` or `sorted`. `call` supplies its
+    /// further arguments.
     pub fn fold(&mut self, builtin: Builtin, of: Id, call: Option<&Call>) -> Id {
         if builtin == B::Len {
             let length = self.number();
@@ -192,7 +193,7 @@ impl Walk<'_> {
                 let key = self.key(of, call);
                 self.check(Check::Extreme, key.unwrap_or(member));
                 if key.is_some() {
-                    // The first of equal keys wins.
+                    // Among members with equal keys the first is returned, so the collection's order matters.
                     self.check(Check::InOrder, of);
                 }
                 self.or_default(member, call.and_then(|it| it.keyword("default")))
@@ -318,7 +319,8 @@ impl Walk<'_> {
         result
     }
 
-    /// `range(…)` and `random(…)`, whose numbers can be nodes if they are all of them.
+    /// Visits `range(…)` or `random(…)`. The resulting numbers may be used as nodes only if the bounds cover
+    /// all nodes.
     fn within_bounds(&mut self, builtin: Builtin, arguments: &[Expression]) -> Id {
         let bounds = self.plain_numbers(arguments);
         let numbers: Vec<_> = bounds.iter().map(|it| self.facts(*it).number).collect();
@@ -330,7 +332,7 @@ impl Walk<'_> {
         }
     }
 
-    /// `range(count)`.
+    /// Visits `range(count)`, and returns the resulting sequence.
     pub fn range(&mut self, count: Id) -> Id {
         self.check(Check::Arithmetic, count);
         let facts = self.facts(count);
@@ -356,7 +358,8 @@ impl Walk<'_> {
         match (builtin, &arguments[arguments.len() - 1]) {
             (B::Reply, answer) => _ = self.checked(Check::Client, answer),
             (B::Redirect, node) => _ = self.node(node),
-            // The fields of a new message have paths, which tell them from what other iterations write.
+            // The fields of a newly built message are read one by one, because their access paths distinguish
+            // them from what other loop iterations write.
             (_, message @ Expression::Call(Call { callee: Callee::Message(_), .. })) => {
                 let message = self.value(message);
                 self.facts(message).components.into_iter().for_each(|it| _ = self.read_whole(it));

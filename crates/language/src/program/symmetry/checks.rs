@@ -1,4 +1,5 @@
-//! What can be decided only after the walk: rules that add to the types, and then the checks.
+//! The last phase of the symmetry analysis, after all code was visited: applies the inference rules to the
+//! types, and then runs the checks.
 
 use super::Symmetry;
 use super::types::{
@@ -29,16 +30,17 @@ pub(super) enum Rule {
     Listed(Id),
 }
 
-/// A condition on a value's type.
+/// A use or origin of a value that puts a condition on its type, checked once the types are solved.
 pub(super) enum Check {
     /// It is an operand of arithmetic, or a count.
     Arithmetic,
     /// It is compared by `<`.
     Ordered,
-    /// It is compared by `min` or `max`, for which sets will not do.
+    /// The value is compared by `min` or `max`. Sets fail this check, because they are only partially
+    /// ordered.
     Extreme,
     Truth,
-    /// It becomes a text.
+    /// The value is converted to a string.
     Printed,
     /// A client sends or gets it.
     Client,
@@ -50,17 +52,19 @@ pub(super) enum Check {
     Below(Id),
     /// It is compared by `==`, as members of sets and keys are too.
     Equality,
-    /// It has a subscript.
+    /// The value is indexed, as in `value[i]`.
     Indexed,
     /// Its order decides a result.
     InOrder,
-    /// The same unless it is a dictionary.
+    /// The order of the value's members decides a result, unless the value is a dictionary.
     InOrderOrKeyed,
-    /// A text for people changes the state here, which always fails.
+    /// An expression that builds a printed string or a violation message has a side effect. This check always
+    /// fails.
     Effect,
 }
 
-/// One misuse gives many values the wrong type. So of these kinds of problem only the first is reported.
+/// The categories of symmetry error, by priority. One misuse gives many values the wrong type, so only the
+/// errors of the first category that occurs are reported.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Kind {
     Misuse,
@@ -194,7 +198,8 @@ impl Walk<'_> {
                 Kind::Origin,
                 "this value singles out a node; use None for no node, and “range(node_count())” for all",
             ),
-            // Two nodes of one state differ in their numbers already.
+            // Two nodes of one state already differ in their numbers, so comparing them does not depend on
+            // the order within their fields.
             Check::Equality if contains(self.compared_by_number(), &|it| types.is_bag(it)) => {
                 (Kind::Order, ORDER)
             }

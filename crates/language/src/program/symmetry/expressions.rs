@@ -1,4 +1,4 @@
-//! The walk through expressions.
+//! The part of the symmetry analysis that visits expressions.
 
 use std::mem::replace;
 
@@ -16,7 +16,8 @@ use crate::tree::{
 };
 use Expression as E;
 
-/// The identities that are not `me` if a condition is false, and those if it is true.
+/// The values known to be nodes other than `me`: at index 0 if a condition is false, and at index 1 if it is
+/// true.
 type Guards = [Vec<Id>; 2];
 
 impl Walk<'_> {
@@ -27,7 +28,7 @@ impl Walk<'_> {
         })
     }
 
-    /// A value whose content is read.
+    /// Visits an expression, and records a read of its value's whole content.
     pub fn operand(&mut self, expression: &E) -> Id {
         let value = self.value(expression);
         self.read_whole(value)
@@ -173,7 +174,7 @@ impl Walk<'_> {
         self.touch(of, mode, Some((Selector::Member, member)));
     }
 
-    /// The result of a property.
+    /// Visits an expression that a property returns as its verdict.
     pub fn verdict(&mut self, result: &E) {
         self.nested(result.spot(), |walk| match result {
             _ if idioms::is_reason(result) => walk.wording(result),
@@ -192,7 +193,8 @@ impl Walk<'_> {
         });
     }
 
-    /// A text for people, which may tell nodes apart as long as it changes nothing.
+    /// Visits a string that only people read, such as a violation message. It may distinguish nodes as long
+    /// as it has no side effects.
     pub fn wording(&mut self, text: &E) {
         if idioms::contains(text, &mut |it| matches!(it, E::Walrus(..))) {
             self.value(text);
@@ -229,7 +231,8 @@ impl Walk<'_> {
         }
         let (value, mut path) = (self.part_value(of, part.clone()), self.path(of, None));
         if is_of_node {
-            // Many collections may hold one node, so the way to it says nothing.
+            // Several collections may hold the same node, so the access path that led to the node does not
+            // prove two accesses distinct.
             path.drain(..path.len() - 1);
         }
         self.access(Location::Part(of, part), mode, path.clone());
@@ -243,7 +246,7 @@ impl Walk<'_> {
         self.part_value(self.ghost, Part::Field(field.number))
     }
 
-    /// `of[index]`.
+    /// Visits the subscript `of[index]`, and returns the item's value.
     pub fn item(&mut self, of: Id, index: &E, mode: Mode) -> Id {
         let part = self.evaluate(index).map_or(Part::Item, |it| part_at(&it.roots[0]));
         let (key, value) =
@@ -308,7 +311,8 @@ impl Walk<'_> {
         self.check(Check::Computed, result)
     }
 
-    /// A value of the same kind as these, with their members.
+    /// A new value with the collection kinds and the members of `operands`, such as the result of a
+    /// concatenation or union.
     pub fn combined(&mut self, operands: &[Id], flags: Flags) -> Id {
         let to = self.object(flags);
         self.rules.extend(operands.iter().map(|&from| Rule::Operand { from, to }));
@@ -323,7 +327,7 @@ impl Walk<'_> {
         collection
     }
 
-    /// A list with one such member for each of another collection.
+    /// A new list with one item of the type of `member` for each member of the collection `from`.
     pub fn aligned(&mut self, from: Id, member: Id) -> Id {
         let to = self.collection(SEQUENCE, member);
         self.rules.push(Rule::Aligned { from, to });
@@ -393,7 +397,8 @@ impl Walk<'_> {
         dictionary
     }
 
-    /// What a loop goes through. `tests` are all the uses of its variables, if they are only tested.
+    /// Visits the collection that a loop iterates over. If the loop's variables are used only in conditions,
+    /// `tests` holds those conditions.
     pub(crate) fn loop_source(&mut self, target: &Target, of: &E, tests: Option<Vec<&E>>) -> Id {
         match of {
             E::Call(call) if tests.is_some_and(|it| idioms::is_symmetric_pair(target, of, &it)) => {

@@ -9,7 +9,7 @@ use crate::value::Value;
 use Expression as E;
 use stdx::stable_hash::hash_of;
 
-/// Two variables that change places.
+/// Two variables that are to be treated as swapped, if any.
 type Swap = Option<[Place; 2]>;
 
 /// True if `test` is true of an expression or of any expression in it.
@@ -50,7 +50,8 @@ fn may_vary(expression: &E) -> bool {
     }
 }
 
-/// The mode of a write of these values.
+/// The access mode for writing these expressions: `Mode::Constant` if they are the same in every loop
+/// iteration, and `Mode::Write` otherwise.
 pub(super) fn mode_of(values: &[E]) -> Mode {
     match values.iter().any(|it| contains(it, &mut |it| may_vary(it) && !matches!(it, E::Me))) {
         true => Mode::Write,
@@ -85,7 +86,7 @@ pub(super) fn form(expression: &E, swap: Swap) -> u64 {
         E::Me | E::My(_) | E::Item(..) | E::List(_) | E::Tuple(_) | E::Not(_) | E::Minus(..) => {
             (0, false)
         }
-        // Anything else equals only itself.
+        // Any other expression is hashed by its source position, so it equals only itself.
         other => (hash_of(&other.spot()), false),
     };
     let forms = operands.into_iter().map(|it| form(it, swap));
@@ -149,7 +150,8 @@ pub(super) fn is_symmetric_pair(target: &Target, of: &E, tests: &[&E]) -> bool {
         && tests.iter().all(|it| form(it, None) == form(it, Some([one.place, other.place])))
 }
 
-/// The tests of a block that does nothing but test and leave.
+/// The conditions in a block that consists only of `if`, `assert`, `return`, `continue` and `pass`; `None`
+/// for any other block.
 pub(super) fn tests_of(block: &Block) -> Option<Vec<&E>> {
     let mut tests = Vec::new();
     for (_, statement) in block {

@@ -41,7 +41,8 @@ impl Walk<'_> {
             .ok()
     }
 
-    /// What a loop goes through. A constant that lists all nodes in order is as good as their range.
+    /// Visits the collection that a loop iterates over. A constant that lists all nodes in order is treated
+    /// like `range(node_count())`.
     pub fn source(&mut self, expression: &Expression) -> Id {
         let all = || (0..self.nodes.into()).map(Value::Int);
         let lists_all = |graph: Graph| match graph.objects.first().map(|it| &**it) {

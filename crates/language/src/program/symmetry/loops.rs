@@ -13,7 +13,7 @@ use crate::tree::{Operator, Target};
 /// The most pairs of accesses that are compared.
 const PAIRS_MAX: usize = 5_000_000;
 
-/// A step on the way to a location: `key` selects a part of `of`.
+/// One step of the access path to a location: `key` selects a part of `of`.
 #[derive(Clone, Copy)]
 pub(super) struct Step {
     pub of: Id,
@@ -28,13 +28,14 @@ pub(super) enum Selector {
     Index,
     /// As in `key in of`.
     Member,
-    /// The key is what a loop over `of` has reached.
+    /// The key is the current element of a loop over `of`.
     Iteration,
 }
 
 #[derive(Clone, PartialEq)]
 pub(super) enum Location {
-    /// The start of a frame, and a variable in it.
+    /// A local variable: the first id of its call frame, which identifies the frame, and the variable's
+    /// index.
     Variable(Id, u16),
     /// A part of the objects of a type; [`Part::Item`] stands for all the content of a collection.
     Part(Id, Part),
@@ -42,7 +43,7 @@ pub(super) enum Location {
     Whole(Id),
     Timer(u8),
     Network,
-    /// Written by `assert`.
+    /// A pseudo-location that every `assert` writes.
     Failure,
 }
 
@@ -53,7 +54,7 @@ pub(super) enum Mode {
     Write,
     /// A write of the value with this hash in every iteration.
     Constant(u64),
-    /// `+=` and its kin, with the operand; `Add` stands for `-=` too.
+    /// An augmented assignment such as `+=`, with its operand. `Add` stands for `-=` too.
     Operator(Operator, Id),
     Insert,
     /// An insertion that fails on a duplicate.
@@ -63,7 +64,7 @@ pub(super) enum Mode {
     Pop,
     Max,
     Min,
-    /// A step in building all subsets.
+    /// An update of the form `subsets += [s | {m} for s in subsets]`, which builds all subsets.
     Subsets,
 }
 
@@ -71,9 +72,10 @@ pub(super) struct Access {
     pub location: Location,
     pub mode: Mode,
     pub path: Vec<Step>,
-    /// The moment at which the object was made, if that is known.
+    /// The id at which the accessed object was created, if known. Ids increase as the code is visited, so
+    /// this tells whether it was created inside a loop.
     made: Option<Id>,
-    /// The access has an effect only if these are not `me`.
+    /// Values that must be nodes other than `me` for the access to have an effect.
     pub others: Vec<Id>,
     spot: Spot,
 }
@@ -93,11 +95,12 @@ pub(super) struct Exit {
 
 #[derive(Default)]
 pub(super) struct Loop {
-    /// What it goes through; `None` for `while`.
+    /// The collection that the loop iterates over; `None` for `while`.
     source: Option<Id>,
-    /// The first id in it.
+    /// The first value id allocated inside the loop.
     pub start: Id,
-    /// A value that differs between any two iterations that differ at all.
+    /// The value that identifies an iteration: the loop's element, or its key in a loop over `items()` or
+    /// `enumerate(…)`.
     key: Id,
     accesses: Range<usize>,
     pub exits: Vec<Exit>,
@@ -113,7 +116,8 @@ impl Walk<'_> {
         };
         let is_local = made >= self.wording || matches!(location, Location::Variable(..));
         if self.wording.is_some() && mode != Mode::Read && !is_local {
-            // Nothing was checked on the way here.
+            // Symmetry checks are suspended inside a string that only people read, so a write from there is
+            // an error.
             self.checks.push((super::checks::Check::Effect, ME, self.spot));
         } else if self.wording.is_none() {
             let (others, spot) = (self.others.clone(), self.spot);
@@ -218,7 +222,8 @@ impl Walk<'_> {
         })
     }
 
-    /// Marks the lists and dictionaries that grow in the order of such a loop.
+    /// Marks as `SHUFFLED` the lists and dictionaries that are filled by a loop whose order depends on node
+    /// numbers.
     pub(crate) fn shuffle_what_loops_fill(&mut self) {
         let mut filled = Vec::new();
         for it in self.unordered_loops() {
@@ -275,7 +280,7 @@ impl Walk<'_> {
         })
     }
 
-    /// True if an assignment to a variable lets the order of the iterations show.
+    /// True if an assignment to a variable makes the result depend on the order of the iterations.
     fn is_carried(&self, of: &Loop, write: &Access, all: &[&Access]) -> bool {
         let Some((_, values)) = of.variables.iter().find(|it| it.0 == write.location) else {
             return false;

@@ -1,4 +1,4 @@
-//! The walk through calls of methods.
+//! The part of the symmetry analysis that visits method calls.
 
 use super::checks::{Check, Rule};
 use super::idioms::mode_of;
@@ -82,7 +82,8 @@ impl Walk<'_> {
             (M::Get, [key, ..]) => self.item(of, key, Mode::Read),
             (M::SetDefault, [key, default @ ..]) => {
                 let mode = match mode_of(default) {
-                    // Unlike an assignment of the same constant, this keeps an older value.
+                    // `setdefault` keeps an existing value, so it does not commute with an assignment of the
+                    // same constant and needs a different hash.
                     Mode::Constant(hash) => Mode::Constant(!hash),
                     other => other,
                 };

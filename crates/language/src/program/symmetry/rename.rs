@@ -1,4 +1,5 @@
-//! Values with their nodes renamed, in a form that hides all order that node numbers have caused.
+//! Applies a renaming of the nodes to values. The result is normalised, so that it does not depend on any
+//! ordering caused by node numbers.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -63,19 +64,19 @@ impl Symmetry {
         }
     }
 
-    /// A node or its disk.
+    /// Renames the nodes in a node's state or disk. `names` holds the new number of each node.
     pub fn node(&self, node: &Node, names: &[u16]) -> Graph {
         self.renamed(node, &|index| self.part(self.records[0], &self.fields[0][index]), names).0
     }
 
-    /// The fields of a message.
+    /// Renames the nodes in the fields of a message.
     pub fn message(&self, message: &Message, names: &[u16]) -> Graph {
         let kind = usize::from(message.kind) + 1;
         let field = |index: usize| self.part(self.records[kind], &self.fields[kind][index]);
         self.renamed(&message.fields, &field, names).0
     }
 
-    /// The history variables.
+    /// Renames the nodes in the history variables.
     pub fn ghost(&self, ghost: &Graph, names: &[u16]) -> Graph {
         self.renamed(ghost, &|index| self.part(self.ghost, &Part::Field(index as u16)), names).0
     }
@@ -130,7 +131,8 @@ struct Renamer<'a> {
     names: &'a [u16],
     /// The original objects, and then their copies.
     objects: Vec<Arc<Object>>,
-    /// By object and class, so that an object with two names keeps both.
+    /// The renamed copies, keyed by object number and type class, so that an object reached through two
+    /// references stays shared.
     copies: BTreeMap<(u32, Option<Id>), Hashed>,
     is_cut_off: bool,
 }
@@ -171,7 +173,7 @@ impl Renamer<'_> {
             self.value(value, class.and_then(|it| symmetry.part(it, part)), depth)
         };
         match object {
-            // A range of nodes has all nodes.
+            // A range of node numbers always covers all nodes, so no renaming changes it.
             Object::Range(..) => (object.clone(), hash_of(object)),
             Object::List(all) | Object::Tuple(all) => {
                 let is_bag = layout.is_some_and(|it| it.is_bag);
@@ -183,7 +185,8 @@ impl Renamer<'_> {
                 });
                 let (mut all, hash) = arranged(items.collect(), is_bag || is_by_node);
                 if is_by_node {
-                    // The items are now in the order of their hashes, which alone tell their nodes.
+                    // Sorting by hash has lost which node each item belongs to. Only the hashes record that,
+                    // so their combined hash is appended.
                     all.push(Value::Int(hash as i64));
                 }
                 match object {

@@ -1,4 +1,4 @@
-//! The walk through statements.
+//! The part of the symmetry analysis that visits statements.
 
 use std::mem::replace;
 
@@ -11,7 +11,8 @@ use crate::problem::Spot;
 use crate::tree::{Block, Expression, Name, Operator, Place, Statement, Target};
 use crate::value::Value;
 
-/// A point in the walk: the next id, access and read.
+/// A position in the analysis, given by the next value id and the numbers of accesses and variable reads
+/// recorded so far.
 #[derive(Clone, Copy)]
 struct Moment {
     id: Id,
@@ -73,7 +74,7 @@ impl Walk<'_> {
     }
 
     pub fn block(&mut self, block: &Block) {
-        // `tail` is the start of the statements that run straight to the present one.
+        // `tail` marks the start of the straight-line code that leads to the current statement.
         let (others, mut tail) = (self.others.len(), self.now());
         let mut previous: Option<(&Statement, usize)> = None;
         for (line, statement) in block {
@@ -94,7 +95,8 @@ impl Walk<'_> {
         self.others.truncate(others);
     }
 
-    /// Makes one access of the test for a duplicate and of the insertion that has just followed.
+    /// Treats a test for a duplicate and the insertion just after it as one operation, by giving both
+    /// accesses the mode `InsertNew`.
     fn join_test_and_insertion(&mut self, test: std::ops::Range<usize>) {
         let is_lookup = |index: &usize| {
             self.accesses[*index].path.last().is_some_and(|it| it.by == Selector::Member)
@@ -214,7 +216,7 @@ impl Walk<'_> {
         result
     }
 
-    /// Joins a path of control on which the variables have these values.
+    /// Merges the current variables with their values on another control-flow path.
     fn meet(&mut self, variables: &[Id]) {
         for (index, other) in variables.iter().enumerate() {
             if self.frame.variables[index] != *other {
@@ -331,7 +333,8 @@ impl Walk<'_> {
             Update::Operator(operator) => {
                 self.touch(place, mode, None);
                 if operator == Add {
-                    // A list takes the members of any collection.
+                    // `+=` on a list accepts any collection, and appends its members in that collection's
+                    // order.
                     self.rules.push(Rule::Follows { from: operand, to: place });
                 }
                 self.binary(operator, place, operand)
@@ -345,8 +348,9 @@ impl Walk<'_> {
         }
     }
 
-    /// `n.term = my.term` and `my.seen |= n.seen` do nothing if `n` is `my`. Tells that to the accesses from
-    /// `start` on, if these values are one field of the two nodes.
+    /// `n.term = my.term` and `my.seen |= n.seen` do nothing if `n` is `my`. If `values` are the same field
+    /// of `my` and of another node, this records on the accesses from index `start` on that they take effect
+    /// only when that node is not `me`.
     fn spare_me(&mut self, start: usize, values: [Id; 2]) {
         let [Some((field, one)), Some((same, other))] = values.map(|it| self.facts(it).field)
         else {

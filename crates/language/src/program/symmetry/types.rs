@@ -4,7 +4,7 @@
 use std::cell::Cell;
 use std::sync::Arc;
 
-/// A value that the walk has met, and thereby its type. Later values have greater ids.
+/// Identifies a value that the analysis has visited, and thereby its type. Later values have greater ids.
 pub(super) type Id = usize;
 
 /// What the values of a class may be, a bit for each of the following.
@@ -15,7 +15,7 @@ pub(super) const SET: Flags = 1 << 1;
 pub(super) const DICT: Flags = 1 << 2;
 pub(super) const COLLECTION: Flags = SEQUENCE | SET | DICT;
 pub(super) const TEXT: Flags = 1 << 3;
-/// Its numbers are nodes.
+/// The numbers in this class are node numbers.
 pub(super) const NODE: Flags = 1 << 4;
 /// A node with its fields.
 pub(super) const NODE_RECORD: Flags = 1 << 5;
@@ -29,11 +29,11 @@ pub(super) const NEGATIVE: Flags = 1 << 8;
 /// A part of a value that has a type of its own.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Part {
-    /// What a loop gives, and what `in` looks for.
+    /// The elements that a loop over the value yields, and that `in` searches.
     Member,
     /// The `i` of `value[i]`.
     Index,
-    /// `value[i]` for an `i` that is no literal. It makes one type of all positions and keys.
+    /// `value[i]` for an `i` that is not a literal. Using it unifies the types at all positions and keys.
     Item,
     /// `value[0]`.
     Position(usize),
@@ -54,7 +54,7 @@ struct Class {
 pub(super) struct Types {
     classes: Vec<Class>,
     pub has_changed: bool,
-    /// The work so far, which is bounded.
+    /// The number of lookups so far, by which the analysis bounds its work.
     pub lookups: Cell<u64>,
 }
 
@@ -161,7 +161,8 @@ impl Types {
         }
     }
 
-    /// The first class, from a value's own on, for which `test` is true. `enters` limits the descent.
+    /// Searches the class of `id` and the classes of its parts, breadth first, for one that satisfies `test`.
+    /// It descends only into classes for which `enters` is true.
     pub fn find(
         &self,
         id: Id,

@@ -1,4 +1,4 @@
-//! The state of the walk through the code, its entry points, and variables.
+//! The state of the symmetry analysis as it visits the code, its entry points, and its handling of variables.
 
 use std::collections::BTreeMap;
 use std::mem::replace;
@@ -12,7 +12,7 @@ use crate::problem::Spot;
 use crate::program::{ABSENT, Program};
 use crate::tree::{Input, Name, Place, Statement};
 
-/// The identity of `me` and `my`.
+/// The value id that stands for the running node, that is, for `me` and `my`.
 pub(super) const ME: Id = 0;
 /// Inlining can multiply the code, so values, work and depth are bounded.
 const VALUES_MAX: usize = 200_000;
@@ -23,13 +23,13 @@ const DEPTH_MAX: u32 = 120;
 #[derive(Clone, Default)]
 pub(super) struct Facts {
     pub number: Option<i64>,
-    /// The collection whose length it is.
+    /// If the value is a length, the collection whose length it is.
     pub length_of: Option<Id>,
     /// A value that stands for the same node, as `v` for `everyone[v]`.
     pub identity: Option<Id>,
     /// The fields and indices by which it was reached.
     pub path: Vec<Step>,
-    /// The moment at which this object was made.
+    /// The id at which this object was created. Ids increase as the code is visited.
     pub made: Option<Id>,
     /// The values of a tuple or a record that is written out.
     pub components: Vec<Id>,
@@ -37,7 +37,8 @@ pub(super) struct Facts {
     pub pairs_of: Option<Id>,
     /// The dictionary whose `values()` it is.
     pub values_of: Option<Id>,
-    /// The field of which it is the value or a copy, and the identity of that field's node.
+    /// If the value is a field or a copy of one: the field's number, and the value that identifies the
+    /// field's node.
     pub field: Option<(u16, Id)>,
     pub is_everyone: bool,
     /// True for a collection without `me`.
@@ -56,7 +57,7 @@ pub(super) struct Merge {
 pub(super) enum Usage {
     #[default]
     None,
-    /// Only as in `count += 1`.
+    /// The value is read only to update the same variable, as in `count += 1`.
     Updated,
     Read,
 }
@@ -64,7 +65,7 @@ pub(super) enum Usage {
 /// An inlined call.
 #[derive(Default)]
 pub(super) struct Frame {
-    /// The first id of the call, which tells it from others.
+    /// The first value id allocated in the call, which identifies this frame.
     pub start: Id,
     pub variables: Vec<Id>,
     /// The variable and the value of each assignment so far.
@@ -96,9 +97,10 @@ pub(super) struct Walk<'a> {
     pub frame: Frame,
     /// The open calls of recursive functions, each with its inputs and then its result.
     recursions: Vec<(u16, Vec<Id>)>,
-    /// The identities that are known here not to be `me`.
+    /// The values that are known at this point to be nodes other than `me`.
     pub others: Vec<Id>,
-    /// Within a text that only people read, which may name nodes, the first id of that text.
+    /// While the analysis is inside a string that only people read, and which may therefore name nodes: the
+    /// first value id allocated in that string.
     pub wording: Option<Id>,
     pub spot: Spot,
     depth: u32,
@@ -208,14 +210,15 @@ impl<'a> Walk<'a> {
         (0..ABSENT).map_while(name_at).map(|name| Part::Field(name as u16)).collect()
     }
 
-    /// The result of a call. Each call gets types of its own, so a helper can serve nodes and other numbers.
+    /// Visits a call by inlining the function, and returns its result. Each call gets its own types, so one
+    /// helper can be used both for node numbers and for other numbers.
     pub fn inline(&mut self, function: u16, mut inputs: Vec<Id>, gives_verdict: bool) -> Id {
         let callees = &self.program.mentions[usize::from(function)].functions;
         if !self.program.reached(callees.iter().copied())[usize::from(function)] {
             return self.body(function, inputs, gives_verdict);
         }
-        // The facts of one call are not those of the next. A second level shows what a recursive call
-        // within a loop accesses.
+        // The function is recursive, so what is known about the arguments of one call need not hold for the
+        // next. It is inlined twice, to find what a recursive call within a loop accesses.
         inputs = inputs.into_iter().map(|it| self.alias(it)).collect();
         let result = self.types.fresh(0);
         let signature = [&inputs[..], &[result]].concat();
@@ -255,7 +258,8 @@ impl<'a> Walk<'a> {
         self.has_given_up = true;
     }
 
-    /// Visits code at a place, if the bounds allow.
+    /// Calls `visit` one nesting level deeper, with `spot` as the current source position. Returns a default
+    /// value if the analysis has exceeded its limits.
     pub fn nested<T: Default>(&mut self, spot: Spot, visit: impl FnOnce(&mut Self) -> T) -> T {
         self.has_given_up |= self.depth == DEPTH_MAX;
         if self.is_exhausted() {
