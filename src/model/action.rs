@@ -1,19 +1,18 @@
-//! The only way anything happens: an [`Action`], stamped with the moment it happens at.
+//! Defines [`Action`], a timestamped event. Applying actions is the only way to change a simulation.
 //!
-//! Actions hold ids, never payloads, so they are one type for every protocol. What a person
-//! clicks, what a schedule picks, what a link replays and what a search finds are all lists of
-//! these.
+//! Actions hold ids, never payloads, so one type serves every protocol. The user's clicks, a scheduler's
+//! choices, the run stored in a link and the counterexample of a search are all lists of actions.
 
 use serde::Serialize;
 
 use crate::model::ids::{ClientId, EndpointSet, MessageId, NodeId, RuleId, TimerId};
 use crate::model::operation::{Operation, Text};
 
-/// Something that happens, and when.
+/// An event in the simulation, with the time at which it happens.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Action {
-    /// The world's clock when it happens, in milliseconds. A clock never goes back: an earlier
-    /// moment means "now".
+    /// The simulation time of the event, in milliseconds. Time never goes back, so a time in the past means
+    /// "now".
     pub at_ms: u64,
     /// The event.
     pub kind: ActionKind,
@@ -30,14 +29,14 @@ pub enum ActionKind {
     Drop(MessageId),
     /// The network makes a copy of a message.
     Duplicate(MessageId),
-    /// A message takes longer than it was going to.
+    /// The network delays a message beyond its planned arrival time.
     Delay {
         /// The message held up.
         message: MessageId,
         /// By how much, in milliseconds.
         by_ms: u32,
     },
-    /// A timer fires, when due or by hand before.
+    /// A timer fires, either when it is due or earlier if it is triggered manually.
     Fire {
         /// The owner of the timer.
         node: NodeId,
@@ -54,8 +53,8 @@ pub enum ActionKind {
     Resume(NodeId),
     /// The disk of a crashed node is lost.
     LoseDisk(NodeId),
-    /// A node's writes stop reaching its disk. What depends on them waits, unless a rule that
-    /// says so is off.
+    /// A node's writes stop reaching its disk. Whatever depends on those writes waits, unless the protocol
+    /// rule that requires the wait is turned off.
     HoldDisk(NodeId),
     /// The writes held back reach the disk.
     SyncDisk(NodeId),
@@ -77,11 +76,11 @@ pub enum ActionKind {
     },
     /// Every cut is healed.
     HealAll,
-    /// A node's clock runs at this rate from now on; 1000 is true time.
+    /// Sets the rate at which a node's clock runs from now on; 1000 means no drift.
     SetClockRate {
         /// The owner of the clock.
         node: NodeId,
-        /// Local milliseconds per thousand true ones.
+        /// The local milliseconds that pass in 1000 ms of simulation time.
         rate_permille: u32,
     },
     /// A node's clock jumps ahead.
@@ -95,7 +94,7 @@ pub enum ActionKind {
     SetRule {
         /// The rule.
         rule: RuleId,
-        /// True if it holds from now on.
+        /// True to turn the rule on, false to turn it off.
         on: bool,
     },
     /// A rule of the protocol is switched on or off at one node, as while a cluster is upgraded.
@@ -104,14 +103,14 @@ pub enum ActionKind {
         node: NodeId,
         /// The rule.
         rule: RuleId,
-        /// True if it holds there from now on.
+        /// True to turn the rule on at this node, false to turn it off.
         on: bool,
     },
     /// A client calls an operation.
     Invoke {
         /// The caller.
         client: ClientId,
-        /// The node asked; `None` for the one the client asked last.
+        /// The node that receives the request; `None` for the node that the client contacted last.
         node: Option<NodeId>,
         /// The operation.
         operation: Operation,
@@ -129,11 +128,12 @@ pub enum ActionKind {
         /// The node the command is about.
         argument: NodeId,
     },
-    /// A node becomes a liar for ever: it leaves its protocol, and says only what is chosen for it.
+    /// A node becomes Byzantine for the rest of the run: it stops following its protocol, and sends only the
+    /// forged messages that are chosen for it.
     Corrupt(NodeId),
-    /// A liar sends a message.
+    /// A Byzantine node sends a forged message.
     Lie {
-        /// The liar.
+        /// The Byzantine sender.
         node: NodeId,
         /// The receiver.
         to: NodeId,
@@ -161,7 +161,8 @@ pub enum ActionKind {
         /// The index of an option.
         outcome: u16,
     },
-    /// The same for the node's first start, after which the cluster starts anew: `choose n1 0 at start`.
+    /// Sets the outcome of a choice that the node makes when it first starts, and then starts the cluster
+    /// again from the beginning: `choose n1 0 at start`.
     ChooseAtStart {
         /// The node that chooses.
         node: NodeId,
@@ -176,7 +177,8 @@ pub enum ActionKind {
     RecoverSite(u8),
 }
 
-/// The most outcomes of one choice that can be named, and of one step that a search tries.
+/// The limit on the number of outcomes of one choice that an action can select from, and on the number of
+/// outcomes of one step that a search tries.
 pub const OUTCOMES_MAX: u16 = 1024;
 
 /// The call of a handler for an entry of [`crate::protocol::Descriptor::commands`].
@@ -189,7 +191,7 @@ pub struct CommandCall {
 }
 
 impl ActionKind {
-    /// The action at a moment.
+    /// Makes an action of this event at the time `at_ms`.
     pub fn at(self, at_ms: u64) -> Action {
         Action { at_ms, kind: self }
     }
@@ -213,7 +215,7 @@ impl ActionKind {
         matches!(self, ActionKind::FailSite(_) | ActionKind::RecoverSite(_))
     }
 
-    /// The message that it is about.
+    /// The message that the action delivers, drops, duplicates or delays, if any.
     pub fn message(&self) -> Option<MessageId> {
         match self {
             ActionKind::Deliver(message)
@@ -224,7 +226,7 @@ impl ActionKind {
         }
     }
 
-    /// Makes it about another message, if it is about one.
+    /// Replaces the id of the message that the action refers to. Other actions are left unchanged.
     pub(crate) fn set_message(&mut self, to: MessageId) {
         match self {
             ActionKind::Deliver(message)
@@ -236,10 +238,11 @@ impl ActionKind {
     }
 }
 
-/// Declares the inputs of actions: a field for the value of each, and a name for it.
+/// Declares the parameters that actions can have: for each, a field of `Inputs` and a variant of `Input`.
 macro_rules! inputs {
     ($($(#[$doc:meta])* $input:ident: $type:ty = $unused:expr,)*) => {
-        /// The values that make an action of a kind. Those that it does not have are not looked at.
+        /// The parameters from which an action is built. Each kind of action ignores the fields that it does
+        /// not use.
         #[derive(Clone, Debug)]
         #[allow(missing_docs)] // Each is documented at the field of `ActionKind` that it stands for.
         pub struct Inputs {
@@ -252,7 +255,7 @@ macro_rules! inputs {
             }
         }
 
-        /// The names of the fields of [`Inputs`], written like these.
+        /// Identifies a field of [`Inputs`]. Each variant is spelled like its field.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         #[allow(missing_docs, non_camel_case_types)]
         pub enum Input {
@@ -260,7 +263,7 @@ macro_rules! inputs {
         }
 
         impl Input {
-            /// The name, as it stands in [`ActionForm::line`].
+            /// The placeholder for this input in [`ActionForm::line`], such as `{node}`.
             pub fn name(self) -> &'static str {
                 match self {
                     $(Input::$input => concat!("{", stringify!($input), "}"),)*
@@ -282,7 +285,7 @@ inputs! {
     rule: RuleId = RuleId(0),
     on: bool = false,
     client: ClientId = ClientId(0),
-    /// The node that a client asks, if it is said.
+    /// The node to which a client sends its request, if the action names one.
     asked: Option<NodeId> = None,
     operation: Operation = Operation::Get { key: Text::default() },
     command: u8 = 0,
@@ -292,21 +295,20 @@ inputs! {
     site: u8 = 0,
 }
 
-/// A kind of action, as texts, links and the page's requests write and read it.
+/// How one kind of action is represented in scenario text, in links and in the page's requests.
 #[derive(Debug)]
 pub struct ActionForm {
-    /// Its number.
+    /// The numeric code of this kind of action.
     pub code: ActionCode,
-    /// Its word in the page's requests.
+    /// The name of this kind of action in the page's requests.
     pub word: &'static str,
-    /// Its line in a scenario, with the names of inputs where their values stand.
+    /// The template of the action's line in a scenario, with a placeholder for each input.
     pub line: &'static str,
     /// Its inputs, in the order in which links hold them.
     pub inputs: &'static [Input],
 }
 
-/// Declares the vocabulary: a row for each kind of action, so that its number, its words and its inputs
-/// cannot drift apart.
+/// Declares all kinds of action in one table, so that each kind's code, syntax and inputs stay consistent.
 macro_rules! actions {
     ($($code:literal $kind:ident { $($field:tt: $input:ident),* } $word:literal $line:literal;)*) => {
         /// The kinds of action as numbers, in links and in what the page draws. Append only.
@@ -333,7 +335,7 @@ macro_rules! actions {
                 }
             }
 
-            /// The values that it was made of.
+            /// The parameters of this action.
             pub fn inputs(&self) -> Inputs {
                 let mut inputs = Inputs::default();
                 match self {
@@ -344,7 +346,7 @@ macro_rules! actions {
         }
 
         impl ActionForm {
-            /// The action of this kind that is made of these values.
+            /// Builds an action of this kind from its parameters.
             pub fn action(&self, inputs: Inputs) -> ActionKind {
                 match self.code {
                     $(ActionCode::$kind => ActionKind::$kind { $($field: inputs.$input),* },)*
@@ -395,7 +397,7 @@ actions! {
 }
 
 impl ActionKind {
-    /// Its row of the vocabulary.
+    /// The entry of `ACTION_FORMS` for this kind of action.
     pub fn form(&self) -> &'static ActionForm {
         &ACTION_FORMS[self.code() as usize]
     }

@@ -1,8 +1,9 @@
-//! Budgets: how many events of each kind (operations, timeouts, faults) a run may contain. A budget bounds
-//! a search, and a scenario can declare one.
+//! Budgets: how many events of each kind (operations, timeouts, faults) a run may contain. A budget bounds a
+//! search, and a scenario can declare one.
 //!
-//! Messages arrive in any order and for free, and one that never arrives is a lost one; all else costs.
-//! What is left of a budget is part of a state: the same cluster with less left can do less.
+//! Delivering messages, in any order, uses no budget, and a message that is never delivered is in effect
+//! lost. Other events are charged to the budget. The remaining budget is part of a search state, because the
+//! same cluster has fewer possible continuations with less budget left.
 
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -20,11 +21,11 @@ pub enum BudgetedEvent {
     Crash,
     /// The network copies a message.
     Duplicate,
-    /// A message is lost for certain, instead of being never delivered.
+    /// A message is explicitly dropped, rather than just never delivered.
     Drop,
     /// A node is cut off. Healing is free.
     Cut,
-    /// A client asks the next node.
+    /// A client resends its request to the next node.
     Retry,
     /// A client stops waiting.
     GiveUp,
@@ -32,17 +33,17 @@ pub enum BudgetedEvent {
     Wait,
     /// An operator commands a node.
     Command,
-    /// A node's writes stop reaching its disk. That they reach it after all is free.
+    /// A node's writes stop reaching its disk. Syncing them later uses no budget.
     Hold,
     /// The disk of a crashed node is lost.
     Disk,
     /// A node's clock jumps ahead.
     Jump,
-    /// A node becomes a liar. Its lies are free.
+    /// A node becomes Byzantine. Its forged messages use no budget.
     Liar,
 }
 
-/// The kinds with the words for them.
+/// Each kind of event with its keyword in the text of a budget.
 const KINDS: [(BudgetedEvent, &str); 14] = [
     (BudgetedEvent::Operation, "operations"),
     (BudgetedEvent::Timer, "timers"),
@@ -60,7 +61,7 @@ const KINDS: [(BudgetedEvent, &str); 14] = [
     (BudgetedEvent::Liar, "liars"),
 ];
 
-/// The most of one kind.
+/// The maximum number of events of one kind that a budget can allow.
 pub const MOST: u8 = 99;
 
 impl BudgetedEvent {
@@ -68,7 +69,7 @@ impl BudgetedEvent {
         KINDS.iter().map(|(kind, _)| *kind)
     }
 
-    /// The name in messages.
+    /// The name of this kind of event in messages to the user.
     pub(crate) fn name(self) -> &'static str {
         if self == BudgetedEvent::Liar { "byzantine" } else { KINDS[self as usize].1 }
     }
@@ -84,7 +85,7 @@ impl BudgetedEvent {
         )
     }
 
-    /// The kind of this word.
+    /// The kind of event that a keyword such as `crashes` names.
     pub fn of_word(word: &str) -> Option<BudgetedEvent> {
         // Stored scenarios and the output of `--json` have `liars`.
         let word = if word == "byzantine" { "liars" } else { word };
@@ -92,12 +93,13 @@ impl BudgetedEvent {
     }
 }
 
-/// A number for each kind of event.
+/// The number of events of each kind that a run may contain.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Budget([u8; KINDS.len()]);
 
 impl Hash for Budget {
-    /// A count of zero liars is left out, so that the seeds in stored tasks find their runs.
+    /// A count of zero Byzantine nodes is not hashed, so that the seeds in stored tasks still produce the
+    /// same runs.
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         let kinds = BudgetedEvent::Liar as usize + usize::from(self.of(BudgetedEvent::Liar) > 0);
         self.0[..kinds].hash(hasher);
@@ -105,11 +107,10 @@ impl Hash for Budget {
 }
 
 impl Budget {
-    /// The budget of a search that names none: enough for two clients' operations and an
-    /// election after a crash.
+    /// The default budget of a search: enough for two clients' operations and an election after a crash.
     pub const USUAL: &'static str = "operations=2,timers=2,crashes=1";
 
-    /// [`Budget::USUAL`], read.
+    /// The default budget, parsed from [`Budget::USUAL`].
     pub fn usual() -> Self {
         Budget::parse(Budget::USUAL).unwrap_or_default()
     }
@@ -119,7 +120,7 @@ impl Budget {
         KINDS.iter().map(|(_, word)| *word)
     }
 
-    /// The number of events of each kind, in the same order.
+    /// The number of events of each kind, in the order of `Budget::words`.
     pub fn numbers(&self) -> impl Iterator<Item = u8> {
         self.0.into_iter()
     }
@@ -140,7 +141,7 @@ impl Budget {
         self
     }
 
-    /// The budget with only the kinds that a test accepts.
+    /// This budget with only the kinds of event for which `is_kept` returns true.
     pub(crate) fn retained(self, is_kept: impl Fn(BudgetedEvent) -> bool) -> Self {
         BudgetedEvent::all()
             .filter(|kind| !is_kept(*kind))
@@ -154,14 +155,14 @@ impl Budget {
         budget
     }
 
-    /// One less of a kind; `None` where none is left.
+    /// Returns the budget after spending one event of this kind; `None` if none is left.
     pub fn less(mut self, kind: BudgetedEvent) -> Option<Self> {
         let left = &mut self.0[kind as usize];
         *left = left.checked_sub(1)?;
         Some(self)
     }
 
-    /// A bit for each kind whose number differs.
+    /// A bit mask of the kinds of event for which the two budgets differ.
     pub(crate) fn differences(&self, other: &Budget) -> u16 {
         self.0
             .iter()
@@ -170,7 +171,7 @@ impl Budget {
             .fold(0, |bits, (own, other)| bits << 1 | u16::from(*own != other))
     }
 
-    /// The budget for messages, such as `timers=2, byzantine=1`.
+    /// Formats the budget for messages to the user, such as `timers=2, byzantine=1`.
     pub fn in_words(&self) -> String {
         let kinds = BudgetedEvent::all().filter(|kind| self.of(*kind) > 0);
         kinds
@@ -179,7 +180,7 @@ impl Budget {
             .join(", ")
     }
 
-    /// This budget with one of each kind that the text of a budget names, even with the number zero.
+    /// Sets the count to one for each kind of event that the budget `text` mentions, even as `crashes=0`.
     pub(crate) fn with_named(self, text: &str) -> Self {
         let words = text.split(',').filter_map(|part| part.trim().split_once('='));
         let kinds =

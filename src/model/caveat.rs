@@ -4,20 +4,21 @@ use serde::Serialize;
 use stdx::Phrase;
 use stdx::conclusion::{BOUND, Findings};
 
-/// The kind of caveat for rules that are off, in runs that do not show what they are for.
+/// The kind of caveat for protocol rules that are turned off, if the checked runs never tested the situation
+/// that those rules guard against.
 pub(crate) const UNTESTED_RULES: &str = "rules";
 
-/// One limit of a verdict.
+/// A limitation of a verdict: something that was not checked, or an assumption.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Caveat {
-    /// A stable word for programs; `docs/search-reference.md` lists them.
+    /// A stable, machine-readable identifier; `docs/search-reference.md` lists them.
     pub kind: &'static str,
-    /// A sentence.
+    /// The explanation for the user.
     #[cfg_attr(feature = "typescript", ts(as = "stdx::Untranslated"))]
     pub text: Phrase,
-    /// True if something declared was not checked, so that finding nothing is no pass.
+    /// True if something declared was not checked, so that finding no violation does not count as a pass.
     pub inconclusive: bool,
 }
 
@@ -33,17 +34,17 @@ impl Caveat {
         }
     }
 
-    /// True if the line of the verdict states this note.
+    /// True if this caveat reports a bound that cut off runs, which the verdict's summary line mentions.
     pub fn is_omission(&self) -> bool {
         self.kind == BOUND
     }
 
-    /// A limit within which the verdict stands.
+    /// Makes a caveat that limits the scope of the verdict, but leaves it valid.
     pub(crate) fn note(kind: &'static str, text: Phrase) -> Self {
         Caveat { kind, text, inconclusive: false }
     }
 
-    /// A reason why there is no verdict.
+    /// Makes a caveat that renders the verdict inconclusive.
     pub(crate) fn gap(kind: &'static str, text: Phrase) -> Self {
         Caveat { kind, text, inconclusive: true }
     }

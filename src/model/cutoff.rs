@@ -19,11 +19,11 @@ pub(crate) enum Cutoff {
     // Limits of a search, which rule out a pass.
     /// A step has too many outcomes to try them all.
     Outcomes,
-    /// The code uses the exact value of a time that has many.
+    /// The protocol's code uses the exact value of a symbolic time that has many possible values.
     ExactTime,
-    /// There are too many times or cases, or their solver gave up.
+    /// There are too many symbolic times or case distinctions, or the constraint solver for them gave up.
     ComplexTime,
-    /// A guard changes later than a world's clock can show.
+    /// A guard changes its value at a time beyond the range of the simulation's clock.
     LateTime,
 
     // Assumptions of a search, within which a pass stands.

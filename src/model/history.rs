@@ -23,7 +23,7 @@ pub struct OperationRecord {
     pub call_step: u64,
     /// When it returned and what; `None` while open.
     pub completion: Option<Completion>,
-    /// When the client stopped waiting, as the number of the action.
+    /// The number of the action at which the client stopped waiting, if it did.
     pub gave_up_step: Option<u64>,
 }
 
@@ -36,8 +36,8 @@ pub struct Completion {
     pub return_ms: u64,
     /// The number of the action that returned it.
     pub return_step: u64,
-    /// The messages, one after the other, that led from the call to the answer: two are a round
-    /// trip. Counted from the last timer where one had to fire on the way.
+    /// The length of the causal chain of messages from the call to the reply; two hops are one round trip. If
+    /// a timer had to fire on the way, the count starts at the last such timer.
     pub hops: u32,
 }
 
@@ -53,7 +53,7 @@ impl History {
         &self.records
     }
 
-    /// The latest record of each client with its place, the newest first.
+    /// The latest record of each client with its index, newest first.
     pub fn latest_records(&self) -> impl Iterator<Item = (usize, &OperationRecord)> {
         let mut met = Vec::new();
         self.records().iter().enumerate().rev().filter(move |(_, record)| {
@@ -63,14 +63,14 @@ impl History {
         })
     }
 
-    /// True if it is the very same history, of which nothing was copied.
+    /// True if both histories share the same allocation of records (pointer equality).
     pub(crate) fn is_same(&self, other: &History) -> bool {
         Arc::ptr_eq(&self.records, &other.records)
     }
 
     /// True if the records differ. Worlds from different checkpoints have equal records without sharing them.
     pub fn differs_from(&self, other: &History) -> bool {
-        // Changes are near the end.
+        // Compare from the end, where differences are most likely.
         !self.is_same(other) && self.records.iter().rev().ne(other.records.iter().rev())
     }
 

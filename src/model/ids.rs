@@ -21,12 +21,12 @@ pub const CLIENTS_MAX: u8 = 26;
 pub struct NodeId(pub u16);
 
 impl NodeId {
-    /// The node's place in a vector of nodes.
+    /// The node's index in a vector of nodes.
     pub fn index(self) -> usize {
         usize::from(self.0)
     }
 
-    /// The node of that name, such as `n3`, among so many.
+    /// Parses a name such as `n3`; `None` unless a cluster of `nodes` nodes has that node.
     pub fn from_name(name: &str, nodes: u16) -> Option<Self> {
         let digits = name.strip_prefix('n').filter(|digits| !digits.starts_with(['+', '0']))?;
         let count = digits.parse::<u16>().ok()?;
@@ -48,7 +48,7 @@ stdx::said_as_printed!(NodeId);
 pub struct ClientId(pub u8);
 
 impl ClientId {
-    /// The client's place in a vector of clients.
+    /// The client's index in a vector of clients.
     pub fn index(self) -> usize {
         usize::from(self.0)
     }
@@ -72,7 +72,7 @@ pub enum Endpoint {
 }
 
 impl Endpoint {
-    /// One number for either kind: nodes as they are, clients after [`NODES_MAX`].
+    /// Encodes the endpoint as one number: nodes keep their index, and clients follow after [`NODES_MAX`].
     pub fn code(self) -> u16 {
         match self {
             Endpoint::Node(node) => node.0,

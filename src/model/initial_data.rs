@@ -1,14 +1,14 @@
-//! Operations from before a run, as far as the disks tell with which it begins.
+//! Infers, from the initial contents of the disks, which operations happened before a run.
 //!
-//! A key holds at first what all its copies hold. A value that only some of them hold was asked for by
-//! somebody whom nobody in the run has heard of since: it may take effect later or never, like an
-//! operation that was called and stays open.
+//! A key's initial value is the one that all its replicas store. A value that only some replicas store is
+//! treated as the write of a client outside the run that never got a reply: like any open operation, it may
+//! take effect later or never.
 
 use crate::model::ids::NodeId;
 use crate::model::operation::{Operation, Text};
 use stdx::compact_sort;
 
-/// The owner of a disk with which a run begins.
+/// The node that an initial disk belongs to, and the configuration of its cluster.
 #[derive(Clone, Copy, Debug)]
 pub struct Owner<'a> {
     /// The node.
@@ -19,11 +19,11 @@ pub struct Owner<'a> {
     pub settings: &'a [u32],
 }
 
-/// An operation that a disk remembers.
+/// An operation from before the run that is recorded on an initial disk.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Remembered {
-    /// Its place among all operations on what it changes, and the period in which it got that place:
-    /// what has the same of both on two disks is the same operation.
+    /// The operation's position among all operations on the same data, and the epoch (term, ballot or view)
+    /// in which it got that position. Equal versions on two disks identify the same operation.
     pub version: (u64, u64),
     /// The operation.
     pub operation: Operation,
@@ -32,12 +32,12 @@ pub struct Remembered {
 }
 
 impl Remembered {
-    /// An operation of which there are copies.
+    /// Records an operation on replicated data.
     pub fn asked(version: (u64, u64), operation: &Operation) -> Self {
         Remembered { version, operation: operation.clone(), is_only_copy: false }
     }
 
-    /// A write of which there are copies, or where there is no value a delete.
+    /// Records a write to a replicated key, or a delete if `value` is `None`.
     pub fn written(version: (u64, u64), key: &Text, value: Option<&Text>) -> Self {
         let key = key.clone();
         let operation = match value {
@@ -47,7 +47,7 @@ impl Remembered {
         Remembered { version, operation, is_only_copy: false }
     }
 
-    /// The only copy of a value.
+    /// Records the write of a value that no other node replicates.
     pub fn alone(key: &Text, value: Text) -> Self {
         let operation = Operation::Put { key: key.clone(), value };
         Remembered { version: (0, 0), operation, is_only_copy: true }
@@ -57,14 +57,15 @@ impl Remembered {
 /// The operations from before a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Past {
-    /// The values of keys at first.
+    /// The initial value of each key.
     pub held: Vec<(Text, Text)>,
     /// The operations that may take effect later or never.
     pub open: Vec<Operation>,
 }
 
 impl Past {
-    /// The past that these disks tell of together; a node that keeps no copies has none here.
+    /// Combines the operations recorded on all replicas' disks. Nodes that are not replicas must be left out
+    /// of `disks`.
     pub(crate) fn of(disks: Vec<Vec<Remembered>>) -> Self {
         let copies = disks.len();
         let mut all: Vec<Remembered> = disks.into_iter().flatten().collect();
@@ -80,7 +81,7 @@ impl Past {
                 Operation::Put { key, value } => (key.clone(), Some(value)),
                 Operation::Delete { key } => (key.clone(), None),
                 Operation::Propose { value } => (Text::default(), Some(value)),
-                // No disk begins with anything else.
+                // Initial disks hold no other kinds of operation.
                 _ => continue,
             };
             past.held.retain(|(other, _)| *other != key);

@@ -13,11 +13,13 @@ use crate::model::picture::Cell;
 pub struct Lanes {
     /// The first of the steps.
     pub first: u64,
-    /// The number of steps from there on that the caller has already.
+    /// The number of steps, starting at `first`, that the caller already has.
     pub known: u64,
-    /// The first step, where the caller has it only as a later step of the page before.
+    /// The event for step `first`, if the caller has that step only as a later step of the diagram's previous
+    /// page.
     pub opening: Option<LaneEvent>,
-    /// The steps after those. The first step of all holds the messages in flight and the state at that step.
+    /// The steps after the `known` ones. The diagram's first step holds the messages in flight and the state
+    /// at that step.
     pub events: Vec<LaneEvent>,
     /// The steps at which the loop of a liveness counterexample begins and ends.
     pub cycle: Option<(u64, u64)>,
@@ -37,9 +39,9 @@ pub struct LaneEvent {
     /// True if the cause is a command.
     #[serde(skip)]
     pub is_command: bool,
-    /// The message that ends here.
+    /// The id of the message whose arrow ends at this step.
     pub taken: Option<u32>,
-    /// True if that message is lost.
+    /// True if the message `taken` is lost rather than delivered.
     pub is_lost: bool,
     /// The message of which this step makes a copy.
     pub copied: Option<u32>,
@@ -68,13 +70,15 @@ pub struct Arrow {
     pub to: u16,
     /// Its label.
     pub text: Phrase,
-    /// The period whose colour it has.
+    /// The epoch (term, ballot or view) that determines the arrow's colour.
     pub period: u64,
     /// True if a Byzantine node sent it.
     pub is_forged: bool,
-    /// True if it carries the figure's idea, false if others do; `None` where all messages count alike.
+    /// True if the message is one that the figure emphasises, false if it is secondary; `None` if the figure
+    /// treats all messages alike.
     pub is_main: Option<bool>,
-    /// Its phase: a name, a remark, and at `at` the number that sorts the phases.
+    /// The protocol phase of the message: the cell holds its name, a remark, and in `at` the sort key of the
+    /// phase.
     pub phase: Option<Cell>,
 }
 
@@ -90,9 +94,9 @@ pub struct LaneMark {
     pub slot: u64,
     /// The name of the slot.
     pub name: Phrase,
-    /// Its words. A span that is `Missing` has ended.
+    /// The mark's text and state. The state `Missing` ends a span.
     pub cell: Cell,
-    /// The numbers that its kind needs.
+    /// Numeric data whose meaning depends on `kind`.
     pub numbers: Vec<u64>,
 }
 
@@ -101,12 +105,12 @@ pub struct LaneMark {
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum LaneMarkKind {
-    /// A value at an event. One that is `Gone` says that the event's message was refused.
+    /// A value shown at an event. The cell state `Gone` means that the event's message was refused.
     Stamp,
     /// A vector clock, in `numbers`; the note names its event.
     Vector,
-    /// A state that lasts. With a number, it is a round that waits for so many answers, and its messages
-    /// matter no more once it has ended.
+    /// A state that lasts over several steps. If `numbers` has a value, the span is a round that waits for
+    /// that many replies, and the round's messages are irrelevant once it has ended.
     Span,
     /// A value that a node stores, for as long as it does.
     Band,
@@ -114,12 +118,13 @@ pub enum LaneMarkKind {
     Fault,
     /// The point at which a node recorded its state.
     Cut,
-    /// The nodes, in `numbers`, that have answered in the phase `slot`, of `cell.to` that are needed. With a
-    /// text, the phase is over.
+    /// The replies in the phase `slot`: `numbers` lists the nodes that have replied, and `cell.to` is the
+    /// number of replies needed. A cell with a text means that the phase has ended.
     Tally,
-    /// Row `slot` of a sum beside the lanes, with its amount in `numbers` once that is known.
+    /// One term of a sum that is shown beside the lanes. `slot` is its row, and `numbers` holds its amount
+    /// once that is known.
     Heap,
-    /// That sum.
+    /// The total of the `Heap` marks.
     Sum,
 }
 
@@ -130,8 +135,8 @@ pub struct LaneAdditions {
     pub marks: Vec<LaneMark>,
     /// The phase of each message that was sent.
     pub phases: Vec<Option<Cell>>,
-    /// If only some messages carry the figure's idea: for each that was sent and does, its colour, or 0 to
-    /// keep that of its period.
+    /// Present if the figure emphasises only some messages. For each message sent, it holds `None` if the
+    /// message is secondary, or else its colour, where 0 keeps the colour of the message's epoch.
     pub main: Option<Vec<Option<u64>>>,
 }
 

@@ -1,4 +1,5 @@
-//! Plain data that all rooms share: names of things, what can happen, what clients ask for, how things look.
+//! Plain data types that all modules share: ids, actions, client operations, and descriptions of what to
+//! draw.
 
 pub mod action;
 pub mod budget;

@@ -1,4 +1,4 @@
-//! Clients' operations and their answers: the ones that every protocol can be offered.
+//! The client operations that protocols can support, and their results.
 
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -13,18 +13,19 @@ pub type Text = Arc<str>;
 /// The longest key or value, in bytes.
 pub const TEXT_BYTES_MAX: usize = 32;
 
-/// A kind of operation: its word, and what belongs to it, in order. Forms are made from it.
+/// A kind of operation: its keyword and the names of its arguments, in order. Usage texts such as `put KEY
+/// VALUE` are generated from it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct OperationKind {
     /// The word in scenarios.
     pub name: &'static str,
-    /// The parts after the word: `key`, `value`, `amount` and so on.
+    /// The names of the arguments after the keyword: `key`, `value`, `amount` and so on.
     pub parts: &'static [&'static str],
 }
 
-/// Declares the operations: for each the constant of its kind and the variant, in the order of
-/// their numbers in links, so that the word, the number and the variant cannot drift apart.
+/// Declares an `OperationKind` constant and an `Operation` variant for each operation, in the order of their
+/// numbers in links, so that keyword, number and variant stay consistent.
 macro_rules! operations {
     ($($constant:ident $variant:ident $name:literal
         { $($(#[$field_doc:meta])* $field:ident: $type:ty,)* } $doc:literal;)*) => {
@@ -57,7 +58,8 @@ macro_rules! operations {
                 parts.iter().map(ToString::to_string).collect()
             }
 
-            /// An operation from its word and its parts; `None` where they do not belong together.
+            /// Builds an operation from its keyword and arguments; `None` if the arguments do not fit the
+            /// keyword.
             fn from_words(words: &[&str]) -> Option<Self> {
                 let (name, parts) = words.split_first()?;
                 match *name {
@@ -100,17 +102,17 @@ operations! {
         value: Text,
     } "Sets a value only where the present one is the expected one.";
     DELETE Delete "delete" {
-        /// The key that goes.
+        /// The key to delete.
         key: Text,
     } "Removes a key and its value.";
     ENQUEUE Enqueue "enqueue" {
-        /// The queue it joins.
+        /// The queue to add the item to.
         queue: Text,
         /// The item added at the end.
         value: Text,
     } "Adds an item at the end of a queue.";
     DEQUEUE Dequeue "dequeue" {
-        /// The queue it leaves.
+        /// The queue to take an item from.
         queue: Text,
     } "Takes the first item of a queue.";
     LOCK Lock "lock" {
@@ -140,13 +142,13 @@ operations! {
 }
 
 impl OperationKind {
-    /// Its place in [`OPERATION_KINDS`].
+    /// The index of this kind in [`OPERATION_KINDS`].
     pub fn number(&self) -> u8 {
-        // Every kind is made by the macro that makes the list.
+        // The search cannot fail, because one macro declares both the kinds and the list.
         OPERATION_KINDS.iter().position(|kind| kind == self).unwrap_or_default() as u8
     }
 
-    /// Its form, such as `put KEY VALUE`.
+    /// The usage text of this kind of operation, such as `put KEY VALUE`.
     pub fn form(&self) -> String {
         let mut form = self.name.to_owned();
         for part in self.parts {
@@ -157,7 +159,7 @@ impl OperationKind {
     }
 }
 
-/// A part of an operation.
+/// A type that an argument of an operation can have.
 trait Part: Sized {
     fn read(word: &str) -> Option<Self>;
 }
@@ -202,7 +204,7 @@ impl Operation {
         }
     }
 
-    /// In a few characters, for where there is little room: `x=5`.
+    /// A compact label for the operation, such as `x=5`.
     pub fn brief(&self) -> Phrase {
         match self {
             Operation::Get { key } => format!("{key}?").into(),
@@ -300,11 +302,11 @@ pub enum Outcome {
     Refused,
     /// A transaction was aborted: nothing changed.
     Aborted,
-    /// A read found several values side by side, each written by somebody who did not know of the others.
+    /// A read found several concurrent values, each written without knowledge of the others.
     Siblings(Vec<Text>),
 }
 
-/// By the place of the variant and what is in it, as a derived hash.
+/// Hashes the variant's index and its content, as a derived implementation would.
 impl Hash for Outcome {
     fn hash<H: Hasher>(&self, state: &mut H) {
         let (place, value) = match self {
@@ -315,7 +317,8 @@ impl Hash for Outcome {
             Outcome::NotSwapped => (4, None),
             Outcome::Refused => (5, None),
             Outcome::Aborted => (6, None),
-            // Once they were found as one text, and the links of then know them by that.
+            // Hashed like `Found` with the values as one text, because fingerprints in stored links depend on
+            // that.
             Outcome::Siblings(_) => (1, Some(Text::from(self.to_string()))),
         };
         state.write_isize(place);

@@ -1,4 +1,4 @@
-//! Clients' requests to nodes, the replies, and the executions.
+//! Clients' requests to nodes, the nodes' replies, and the records of requests being executed.
 
 use crate::model::ids::{ClientId, NodeId};
 use crate::model::operation::{Operation, Outcome, Text};
@@ -37,24 +37,24 @@ pub struct Reply {
     pub context: Added<Option<Text>>,
 }
 
-/// An answer: a result or a hint where to ask.
+/// The content of a reply: the operation's result, or a redirect to another node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Answer {
     /// The operation's result.
     Done {
         /// The result.
         outcome: Outcome,
-        /// The place in the agreed order that the answer reflects, for checking freshness.
+        /// The position in the agreed order of operations that the result reflects, for checking freshness.
         as_of: u64,
     },
-    /// Not here; perhaps that node.
+    /// This node cannot serve the request. It may suggest another node to try.
     Redirect(Option<NodeId>),
 }
 
 /// A client's request took effect on a node's state machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Execution {
-    /// The place in the agreed order.
+    /// The request's position in the agreed order of operations.
     pub slot: u64,
     /// The session whose request it is.
     pub session: u32,

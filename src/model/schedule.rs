@@ -5,7 +5,7 @@ use stdx::Phrase;
 
 use super::picture::Cell;
 
-/// A schedule with the words of its figure.
+/// A schedule of transactions, with the labels for its figure.
 #[derive(Clone, Debug, Default)]
 pub struct Schedule {
     pub steps: Vec<ScheduleStep>,
@@ -21,7 +21,7 @@ pub struct Schedule {
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct LevelName {
-    /// Such as a database; may be empty.
+    /// The family that the isolation level belongs to, such as a database's name; may be empty.
     pub family: Phrase,
     pub name: Phrase,
 }
@@ -39,7 +39,7 @@ pub struct AnomalyTest {
 
 #[derive(Clone, Debug)]
 pub struct ScheduleStep {
-    /// From 1; the writes of T0 are the initial values.
+    /// The transaction's number, from 1. The writes of transaction 0 are the initial values.
     pub transaction: u8,
     pub kind: StepKind,
     /// The row, or the text of a statement.

@@ -11,7 +11,8 @@ const WORDS: usize = (NODES_MAX as usize + CLIENTS_MAX as usize).div_ceil(64);
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct Bits([u64; WORDS]);
 
-// Operations on all words are not inlined: each use would be an unrolled loop in the page's first load.
+// Methods that loop over all words are not inlined, because each use would add an unrolled loop to the page's
+// initial download.
 impl Bits {
     #[inline(never)]
     fn of(code: u16) -> Self {
@@ -65,7 +66,7 @@ impl Bits {
     }
 }
 
-// Small clusters are the rule: only the words that hold a member are worth hashing.
+// Hashes only the words that hold a member, because most clusters are small.
 impl Hash for Bits {
     fn hash<H: Hasher>(&self, state: &mut H) {
         state.write_u128(self.lowest());
@@ -164,7 +165,7 @@ impl NodeSet {
         (0..count).map(NodeId).collect()
     }
 
-    /// The set of the first 128 nodes that has a bit for each member.
+    /// Builds a set from a bit mask of the first 128 nodes.
     pub fn from_bits(bits: u128) -> Self {
         let mut words = [0; WORDS];
         (words[0], words[1]) = (bits as u64, (bits >> 64) as u64);

@@ -12,7 +12,7 @@ pub(crate) const NAME_CHARS_MAX: usize = 40;
 /// A data centre, with its nodes and clients.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Site {
-    /// As scenarios write it.
+    /// The site's name in scenarios.
     pub name: String,
     /// Nodes and clients.
     pub members: EndpointSet,

@@ -9,9 +9,9 @@ use stdx::sorted_map::{SortedMap, SortedSet};
 pub struct Staleness {
     /// Reads that were answered and can be judged.
     pub reads: u32,
-    /// Those that missed a write which had been acknowledged before they were called.
+    /// The number of reads that missed a write which had been acknowledged before the read was called.
     pub stale: u32,
-    /// The most writes that one read was behind.
+    /// The largest number of writes that a single read missed.
     pub behind_most: u32,
 }
 
@@ -22,13 +22,14 @@ struct Write<'a> {
     return_step: Option<u64>,
 }
 
-/// Judges the reads among `records`. Only keys that are read and set are judged: there each value
-/// is written once, so that a read tells which write it saw.
+/// Measures the staleness of the reads among `records`. Only keys that are used with `get` and `put` alone
+/// are considered: for those, each value is written once, so a read's result identifies the write that it
+/// saw.
 pub fn staleness(records: &[OperationRecord]) -> Staleness {
     staleness_of(records, &|_| true)
 }
 
-/// The same, of some of the reads.
+/// Like `staleness`, but measures only the reads for which `counts` returns true.
 pub fn staleness_of(
     records: &[OperationRecord],
     counts: &dyn Fn(&OperationRecord) -> bool,
@@ -42,7 +43,7 @@ pub fn staleness_of(
             done.is_some_and(|done| matches!(done.outcome, Outcome::Refused | Outcome::Aborted));
         match &record.operation {
             Operation::Get { .. } => {}
-            // It changed nothing, so no read can miss it.
+            // A failed write changed nothing, so no read can miss it.
             Operation::Put { .. } if has_failed => {}
             Operation::Put { key, value } => {
                 let write = Write { value, call_step: record.call_step, return_step };
@@ -65,7 +66,7 @@ pub fn staleness_of(
         let behind = match &done.outcome {
             Outcome::Absent => behind(of_key, None, record.call_step),
             Outcome::Found(value) => behind(of_key, Some(value), record.call_step),
-            // Several versions side by side are as fresh as the freshest of them.
+            // A read of concurrent versions is as fresh as the freshest of them.
             Outcome::Siblings(values) => (values.iter())
                 .map(|value| behind(of_key, Some(value), record.call_step))
                 .min()
@@ -85,7 +86,8 @@ fn behind(writes: &[Write<'_>], seen: Option<&str>, call_step: u64) -> u32 {
     let seen_until = match seen {
         None => Some(0),
         Some(value) => match writes.iter().find(|write| write.value == value) {
-            // A write that nobody was told of may count as late as one likes.
+            // A write that was never acknowledged may take effect arbitrarily late, so reading it is not
+            // stale.
             Some(write) => write.return_step,
             // A value from before the run.
             None => Some(0),

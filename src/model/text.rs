@@ -1,5 +1,5 @@
-//! Serialisers for the fields of views whose place says something about their text:
-//! `#[serde(serialize_with = "text::name")]`. Any other field for people is just a [`Phrase`].
+//! Serialisers for fields of views whose text needs special treatment in translation, used as
+//! `#[serde(serialize_with = "text::name")]`. Any other user-visible field is just a [`Phrase`].
 
 use serde::ser::{Serialize, Serializer};
 use stdx::{Marked, Phrase, Say};
@@ -10,7 +10,7 @@ fn as_name(phrase: &Phrase) -> Marked<'_> {
     Marked { is_name: true, ..Marked::new(phrase) }
 }
 
-/// A text that is never just a client's key or value, such as a role.
+/// Serialises a text marked as a name, such as a role, so that it is never taken for a client's key or value.
 #[inline(never)]
 pub fn name<S: Serializer>(text: &dyn Say, serializer: S) -> Result<S::Ok, S::Error> {
     as_name(&text.said()).serialize(serializer)
@@ -21,7 +21,7 @@ pub(crate) fn names<S: Serializer>(texts: &[Phrase], serializer: S) -> Result<S:
     list(texts, true, None, serializer)
 }
 
-/// A text, followed by its shorter forms.
+/// Serialises a list that holds a full text followed by its shorter forms.
 pub(crate) fn forms<S: Serializer>(texts: &[Phrase], serializer: S) -> Result<S::Ok, S::Error> {
     list(texts, false, texts.first(), serializer)
 }
@@ -44,7 +44,7 @@ pub fn fields<S: Serializer>(fields: &[Field], serializer: S) -> Result<S::Ok, S
         .collect_seq(fields.iter().map(|it| Named { name: as_name(&it.name), value: &it.value }))
 }
 
-/// Clients' keys with their values. A protocol may add to a key, as in “lock x”.
+/// Serialises clients' keys with their values. A protocol may add words to a key, as in “lock x”.
 pub fn data<S: Serializer>(fields: &[Field], serializer: S) -> Result<S::Ok, S::Error> {
     serializer.collect_seq(
         fields.iter().map(|it| Named { name: Marked::new(&it.name), value: it.value.as_str() }),

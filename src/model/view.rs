@@ -1,14 +1,14 @@
-//! Views for people: the core's answers to the page and the transcripts.
+//! Human-readable views of nodes and messages, which the core gives to the page and to transcripts.
 //!
-//! The page draws these and knows no protocol. If it ever needs an `if` on a protocol's name, a
-//! field is missing here.
+//! The page draws these without knowing any protocol. If it ever needs an `if` on a protocol's name, a field
+//! is missing here.
 
 use serde::Serialize;
 use stdx::{Phrase, Say, phrase};
 
 use crate::model::text;
 
-/// A node in words and tables.
+/// A node's state, formatted for display.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
@@ -20,7 +20,7 @@ pub struct NodeView {
     pub shape: Shape,
     /// The term, ballot or view it is in.
     pub period: u64,
-    /// The two or three facts that matter, short enough to stand in the node.
+    /// The two or three most important facts about the node, short enough to be shown inside it.
     pub badges: Vec<Phrase>,
     /// The state that survives a crash.
     #[serde(serialize_with = "text::fields")]
@@ -35,7 +35,7 @@ pub struct NodeView {
     pub data: Vec<Field>,
 }
 
-/// The drawing of a role. Append only.
+/// The outline with which a node's role is drawn. Append only.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
@@ -47,7 +47,7 @@ pub enum Shape {
     Double,
     /// A dashed outline: it tries to lead.
     Dashed,
-    /// A dotted outline: it asks whether trying is worth while.
+    /// A dotted outline: the node asks whether it could win an election before it starts one.
     Dotted,
 }
 
@@ -92,26 +92,26 @@ pub const LOG_CELLS_MAX: usize = 200;
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct LogCell {
-    /// Its place.
+    /// The entry's index in the log.
     pub index: u64,
     /// The term, ballot or view it was made in.
     pub period: u64,
     /// Its text.
     pub text: Phrase,
-    /// True if it is agreed for ever, as far as this node knows.
+    /// True if this node knows that the entry is committed.
     pub committed: bool,
 }
 
-/// A log as scenarios speak of it, however much of it is drawn.
+/// A summary of a node's entire log for a scenario's expectations, however much of the log is drawn.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WholeLog {
     /// The term, ballot or view of each entry, in order.
     pub periods: Vec<u64>,
-    /// Up to which place all is agreed for ever, as far as the node knows.
+    /// The index up to which the node knows all entries to be committed.
     pub committed: u64,
 }
 
-/// The arithmetic that a protocol's safety rests on, with the numbers of a cluster.
+/// The inequality that a protocol's safety depends on, evaluated for a cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
@@ -123,17 +123,17 @@ pub struct Formula {
     pub filled: Phrase,
     /// True if it holds.
     pub holds: bool,
-    /// The consequence of its holding, or of its not holding.
+    /// What follows from the formula being true, or from it being false.
     pub meaning: Phrase,
-    /// The quorums it speaks of, by name and size. Drawn as sets of nodes that are as far apart as
-    /// they can be: those that still meet are the nodes that carry the knowledge over.
+    /// The quorums in the formula, by name and size. They are drawn with the smallest possible overlap, which
+    /// shows the nodes that carry information from one quorum to the other.
     pub quorums: Vec<Quorum>,
     /// The number of nodes from which those quorums are taken; zero without quorums.
     pub voters: u16,
 }
 
 impl Formula {
-    /// True if two quorums of different kinds always share a node.
+    /// The formula which states that two quorums of different kinds always share a node.
     pub fn quorums_meet(
         text: &'static str,
         nodes: u16,
@@ -151,8 +151,8 @@ impl Formula {
         }
     }
 
-    /// The number of nodes that may be down, where everything waits for at most `waits_for` of them: fewer
-    /// than half, or both sides of a partition can go on.
+    /// The formula `N ≥ 2f + 1`, where `f` nodes may be down because no step waits for more than `waits_for`
+    /// nodes. `f` must be less than half of the nodes, or both sides of a partition can make progress.
     pub fn nodes_down(nodes: u16, waits_for: u32) -> Self {
         let nodes = u32::from(nodes);
         let down = nodes.saturating_sub(waits_for);
@@ -186,14 +186,14 @@ pub(crate) fn intersecting_quorum(nodes: u16, size: u32, other_size: u32) -> u32
     size.max((u32::from(nodes) + 1).saturating_sub(other_size))
 }
 
-/// The complaint about a quorum that is set larger than its cluster.
+/// The error message for a quorum that is configured larger than its cluster; `None` if it fits.
 pub fn larger_than_cluster(name: &str, size: u32, nodes: u16) -> Option<Phrase> {
     (size > u32::from(nodes)).then(|| {
         phrase!("{0} {1} can never be reached: the cluster has {2|node|nodes}", name, size, nodes)
     })
 }
 
-/// A quorum by size.
+/// The name and size of a quorum.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
@@ -219,13 +219,13 @@ pub struct Meter {
     pub of: u64,
 }
 
-/// A message in words.
+/// A message, formatted for display.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MessageLabel {
-    /// A few characters for the pill that flies.
+    /// A label of a few characters, shown on the message while it is in flight.
     pub short: Phrase,
-    /// Everything in it.
+    /// All fields of the message.
     pub fields: Vec<Field>,
 }
 

@@ -1,7 +1,8 @@
-//! The blocks of a scenario's text: its moves, challenges, setbacks and jobs, and its table of designs.
+//! The indented blocks of a scenario's text: those for interactive play (`move`, `challenge`, `setback`,
+//! `job`), and those of its table of designs.
 //!
 //! A [`Scenario`] holds them as text. Only `course::play` and `design_table` parse that text, so their
-//! parsers are not in the page's first load.
+//! parsers are not in the page's initial download.
 
 use super::line_reader::{Line, Lines, Parsed};
 use super::{Scenario, Step, TextError, parse, print, program};
@@ -34,13 +35,13 @@ pub(crate) type BlockLines<'a> = (Line<'a>, Vec<Line<'a>>);
 /// The blocks of a scenario. A block is a keyword's line with the further indented lines after it.
 #[derive(Clone, Debug, Default, Eq)]
 pub struct Blocks {
-    /// Lines outside blocks are blank, so that errors have the line numbers of the scenario.
+    /// The scenario's text with all lines outside blocks blanked, so that errors keep their line numbers.
     text: String,
     /// A bit for each [`BlockKind`] in the text.
     kinds: u8,
 }
 
-/// Blocks are equal wherever they stood in their scenarios' texts.
+/// Equality ignores the position of the blocks in their scenarios' texts.
 impl PartialEq for Blocks {
     fn eq(&self, other: &Self) -> bool {
         self.printed() == other.printed()
@@ -54,7 +55,7 @@ pub(crate) struct BlockScanner {
     indent: Option<usize>,
 }
 
-/// The place of a line in a block.
+/// Whether a line is the heading of a block or part of its body.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum BlockLine {
     Heading,
@@ -95,7 +96,8 @@ impl Blocks {
         self.kinds >> kind as u8 & 1 == 1
     }
 
-    /// True for a `start` block without moves or goals, which is that of a table.
+    /// True if there is a `start` block but no block for interactive play, as in the run behind a cell of a
+    /// table of designs.
     pub fn are_of_cell(&self) -> bool {
         self.has(BlockKind::Start) && !self.has(BlockKind::Play)
     }
@@ -124,8 +126,9 @@ impl Blocks {
         all
     }
 
-    /// The blocks for a cell's run: the table, and a `start` block with the table's scenario. `protocol` is
-    /// that scenario's first line, if the run has another protocol.
+    /// Builds the blocks for the run behind one cell of a table of designs: the table's blocks, and a `start`
+    /// block that holds the table's scenario. `protocol` is that scenario's first line, given if the cell's
+    /// run uses a different protocol.
     pub fn for_cell(&self, start: &Scenario, protocol: Option<&str>) -> Blocks {
         let mut text = String::new();
         for (heading, body) in self.of_kind(BlockKind::Table) {
@@ -138,7 +141,7 @@ impl Blocks {
         Blocks::of_text(&(text + &start_block(start).replacen("start", &heading, 1)))
     }
 
-    /// The blocks at the left margin, each after a blank line.
+    /// Prints the blocks with their headings unindented, each after a blank line.
     pub(super) fn printed(&self) -> String {
         let (mut printed, mut margin) = (String::new(), 0);
         for (place, line) in self.lines() {
@@ -162,7 +165,8 @@ impl Scenario {
         }
         heading.accept("start");
         heading.end()?;
-        // A cell's run may have another protocol than its table. Moves need that of the run.
+        // The `start` block of a table cell's run may name a different protocol. Blocks for interactive play
+        // need the run's own protocol.
         let has_protocol = !self.blocks.has(BlockKind::Play)
             && body.first().is_some_and(|line| line.peek() == Some("protocol"));
         let lines = body.iter().map(Line::text).collect::<Vec<_>>().join("\n");
@@ -205,7 +209,7 @@ pub(super) fn start_block(scenario: &Scenario) -> String {
     lines.fold("start".to_owned(), |block, line| block + "\n  " + line)
 }
 
-/// A scenario's text with other lines between its `protocol` line and its source code.
+/// Prints a scenario with `lines` in place of everything between its `protocol` line and its source code.
 pub fn with_lines(scenario: &Scenario, lines: &str) -> String {
     let text = print::print(scenario);
     let (protocol, source) = (text.lines().next(), &text[program::split(&text).0.len()..]);

@@ -1,5 +1,5 @@
-//! Expectations of a scenario at a moment, and the check of them. They read what a person sees
-//! (views, replies, verdicts), so they need no word of any protocol.
+//! The assertions (`expect` lines) of a scenario, and the code that checks them. They read only what a user
+//! sees (views, replies, verdicts), so they need no protocol-specific code.
 
 use crate::history::{earned_verdict, judge_is_ready};
 use crate::model::ids::{ClientId, NodeId, RuleId};
@@ -9,10 +9,10 @@ use crate::world::{Status, World};
 use consistency::{Model, Verdict};
 use stdx::{Phrase, Say, phrase};
 
-/// Something that must be so.
+/// An assertion about the state of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Expectation {
-    /// This node leads, as the running leader of the highest term; or nobody does.
+    /// This node is the running leader with the highest term; `None` expects that there is no leader.
     Leader(Option<NodeId>),
     /// A node runs, is paused or is crashed.
     Status(NodeId, Status),
@@ -34,10 +34,11 @@ pub enum Expectation {
     AllHold,
     /// The last action was an operator's command, and its node refused it.
     Refused,
-    /// Such a message is in flight (true) or none is (false); with a number, at least so many are, or fewer.
+    /// With `true`, a matching message is in flight; with `false`, none is. If the selector has a number, at
+    /// least that many are in flight (`true`), or fewer (`false`).
     InFlight(Selector, bool),
-    /// The history so far satisfies a consistency model (true) or breaks it (false). A check
-    /// that gives up meets neither, and nor does a history that could not have shown a violation.
+    /// The history so far satisfies a consistency model (true) or violates it (false). Both forms fail if the
+    /// checker gives up, or if the history could not have shown a violation.
     History(Model, bool),
     /// The last action was decided by this rule (true), or would have been had the rule not been
     /// switched off (false).
@@ -47,7 +48,7 @@ pub enum Expectation {
 /// Checks an expectation.
 ///
 /// # Errors
-/// The actual state.
+/// A description of the actual state, if the expectation is not met.
 pub fn check(sim: &World, expectation: &Expectation) -> Result<(), Phrase> {
     let violation =
         |place: u8| sim.violations().iter().find(move |violation| violation.invariant == place);
@@ -145,8 +146,8 @@ pub(crate) fn fact(sim: &World, node: NodeId, name: &str) -> Option<String> {
         .or_else(|| drawn(sim.config().present_name(name)))
 }
 
-/// Makes sure that the expectations among these steps can be checked. The page fetches the history checker
-/// only then, not when a run is opened.
+/// Checks that the history checker is loaded, if an expectation among these steps needs it. The page fetches
+/// the checker only in that case, not whenever a run is opened.
 pub fn require_checker(steps: &[Step]) -> Result<(), &'static str> {
     let is_about_history = |step: &Step| matches!(step, Step::Expect(Expectation::History(..)));
     if steps.iter().any(is_about_history) { judge_is_ready() } else { Ok(()) }
@@ -173,7 +174,7 @@ pub fn leader(sim: &World) -> Option<NodeId> {
         .map(|(_, node)| node)
 }
 
-/// A status in a scenario's words.
+/// The keyword for a node's status in scenarios.
 pub fn status_word(status: Status) -> &'static str {
     match status {
         Status::Up => "up",
@@ -186,7 +187,7 @@ fn same(expected: String, found: String) -> Result<(), Phrase> {
     if expected == found { Ok(()) } else { Err(phrase!("it is {0}", found)) }
 }
 
-/// `log` or `committed`.
+/// The value of the fact `committed` (the commit index) or `log` (the term of each entry).
 fn of_log(log: &WholeLog, fact: &str) -> String {
     match fact {
         "committed" => log.committed.to_string(),

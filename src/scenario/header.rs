@@ -1,4 +1,4 @@
-//! The lines before the first step: what a world starts from.
+//! Parses a scenario's header: the lines before the first step, which configure the initial world.
 
 use super::bounds::{ACTIONS_MAX, LINKS_MAX};
 use super::line_reader::{Line, Parsed, language_of, rule, words};
@@ -12,7 +12,7 @@ use crate::world::{
 };
 use stdx::{Phrase, Say, phrase};
 
-/// Reads a header line; false where the keyword is none.
+/// Parses a header line. Returns false if the keyword is not a header keyword.
 pub(super) fn header<'a>(
     line: &mut Line<'a>,
     keyword: &str,
@@ -154,7 +154,8 @@ pub(super) fn header<'a>(
     Ok(true)
 }
 
-/// `n1->n2 delay 5`. Each end is a node, a client or a site, and `<->` means both directions.
+/// Parses the conditions of a network link, such as `n1->n2 delay 5`. Each end is a node, a client or a site,
+/// and `<->` means both directions.
 fn link(line: &mut Line<'_>, config: &mut Config, places: &mut HeaderPlaces) -> Parsed<()> {
     const EXPECTED: &str = "expected a link between two nodes, clients or sites, such as n1->n2";
     let (left, right) = line.word("a link such as n1->n2")?.split_once("->").unwrap_or_default();
@@ -185,16 +186,17 @@ fn link(line: &mut Line<'_>, config: &mut Config, places: &mut HeaderPlaces) -> 
     Ok(())
 }
 
-/// Places in the header that name nodes and disks: they can be checked only at its end.
+/// The text positions at which the header names nodes and disks. They are kept for error messages, because
+/// these names can be validated only once the whole header is read.
 #[derive(Default)]
 pub(super) struct HeaderPlaces {
     nodes: Vec<(Endpoint, TextError)>,
     disks: Vec<(NodeId, TextError)>,
-    /// The last line that gave a size: of the cluster, or a setting.
+    /// The position of the last line that set the cluster's size or a setting.
     sizes: Option<TextError>,
 }
 
-/// Checks what needs the whole header.
+/// Runs the validations that need the complete header.
 pub(super) fn finish(scenario: &Scenario, places: HeaderPlaces) -> Parsed<()> {
     let config: &Config = &scenario.config;
     for (node, place) in places.nodes {
@@ -213,7 +215,7 @@ pub(super) fn finish(scenario: &Scenario, places: HeaderPlaces) -> Parsed<()> {
     let beginning = TextError { line: 1, column: 1, message: Phrase::default() };
     match entry.check(config) {
         Ok(()) => Ok(()),
-        // A disk that cannot be read is one that a line gave.
+        // An invalid disk must come from a `disk` line, so report the error there.
         Err(SetupError::Disk { node, expected }) => {
             let place = places.disks.into_iter().rev().find(|(of, _)| *of == node);
             let place = place.map_or(beginning, |(_, place)| place);
@@ -226,8 +228,8 @@ pub(super) fn finish(scenario: &Scenario, places: HeaderPlaces) -> Parsed<()> {
     }
 }
 
-/// Reads the parts of a line, in any order; stored scenarios may have none. `read` takes a part by its
-/// first word, or says that it knows none.
+/// Parses the clauses of a line, in any order; stored scenarios may have none. `read` is given the first word
+/// of each clause, and parses the rest or returns false if it does not know the word.
 fn each_part<'a>(
     line: &mut Line<'a>,
     expected: &str,
@@ -242,7 +244,7 @@ fn each_part<'a>(
     Ok(())
 }
 
-/// A number for each kind of event that is named.
+/// Parses a `budget` line, which gives a number for each kind of event that it names.
 #[inline(never)]
 pub(crate) fn budget(line: &mut Line<'_>) -> Parsed<Budget> {
     let mut budget = Budget::default();

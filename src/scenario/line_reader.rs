@@ -1,5 +1,5 @@
-//! A line of text as words with columns, and the readers of the smallest things: numbers, nodes,
-//! clients, sets, links.
+//! Splits a line of scenario text into words with their columns, and parses the basic elements: numbers,
+//! nodes, clients, sets and network links.
 
 use super::bounds::WORDS_BYTES_MAX;
 use super::{Language, TextError};
@@ -11,7 +11,7 @@ use crate::protocol::Descriptor;
 use crate::world::bounds::SPAN_MS_MAX;
 use stdx::{Phrase, Say, phrase};
 
-/// A reader of one line, word by word; it knows where it is.
+/// Reads one line word by word, and tracks its position for error messages.
 #[derive(Clone)]
 pub struct Line<'a> {
     number: u32,
@@ -47,7 +47,7 @@ impl<'a> Iterator for Lines<'a> {
 }
 
 impl<'a> Line<'a> {
-    /// A line; what follows a `#` that stands alone or begins a word is a comment.
+    /// Splits a line into words. A `#` that stands alone or begins a word starts a comment.
     pub fn new(number: u32, text: &'a str) -> Self {
         Line { number, text, words: split(text), next: 0, sites: &[] }
     }
@@ -80,12 +80,12 @@ impl<'a> Line<'a> {
         self.error_at(self.next.saturating_sub(1), message)
     }
 
-    /// The place of the word read last, for an error that shows only later.
+    /// The position of the word read last, for an error that can be detected only later.
     pub(crate) fn place(&self) -> TextError {
         self.place_at(self.next.saturating_sub(1))
     }
 
-    /// The place of the word to be read next.
+    /// The position of the next word to be read.
     pub(crate) fn place_here(&self) -> TextError {
         self.place_at(self.next)
     }
@@ -122,7 +122,7 @@ impl<'a> Line<'a> {
         Err(self.fault(place, message.into()))
     }
 
-    // Not inlined, as other readers below are not: the places that call them are many, and cold.
+    // Not inlined, like other methods below, because it has many call sites and they are rarely executed.
     #[inline(never)]
     fn fault(&self, place: usize, message: Phrase) -> TextError {
         TextError { message, ..self.place_at(place) }
@@ -185,7 +185,7 @@ impl<'a> Line<'a> {
         self.text[byte + word.len()..].trim()
     }
 
-    /// The line must end here.
+    /// Fails if any word of the line is still unread.
     pub fn end(&self) -> Parsed<()> {
         match self.peek() {
             None => Ok(()),
@@ -232,7 +232,7 @@ impl<'a> Line<'a> {
         }
     }
 
-    /// The index of a site.
+    /// Reads a site's name, and returns its index.
     pub(crate) fn site(&mut self) -> Parsed<usize> {
         let name = self.word("the name of a site")?;
         self.site_named(name)
@@ -255,7 +255,8 @@ impl<'a> Line<'a> {
         }
     }
 
-    /// A node, a client, or the members of a site; `None` for any other word of a scenario without sites.
+    /// Resolves a name to a node, a client, or the members of a site. Any other name is an error if the
+    /// scenario has sites, and gives `None` if it has none. `|`, `*` and the empty name always give `None`.
     pub(crate) fn members_named(&self, name: &str) -> Parsed<Option<EndpointSet>> {
         Ok(match endpoint(name) {
             Some(endpoint) => Some(EndpointSet::of(endpoint)),
@@ -264,7 +265,7 @@ impl<'a> Line<'a> {
         })
     }
 
-    /// One or more nodes, or sites for their nodes.
+    /// Reads one or more nodes. A site's name stands for its nodes.
     pub(crate) fn nodes(&mut self) -> Parsed<NodeSet> {
         self.set(false).map(EndpointSet::nodes)
     }
@@ -394,7 +395,7 @@ pub fn endpoint(word: &str) -> Option<Endpoint> {
     node(word).map(Endpoint::Node).or_else(|| client(word).map(Endpoint::Client))
 }
 
-/// `title.zh` and the like: the keyword and its language.
+/// Splits a keyword such as `title.zh` into its stem and its language; `None` unless the stem is `plain`.
 pub(super) fn language_of<'a>(keyword: &'a str, plain: &str) -> Option<(&'a str, Language)> {
     Language::ALL.into_iter().find_map(|language| {
         let stem = keyword.strip_suffix(language.suffix())?;

@@ -65,9 +65,9 @@ const VERSION: u32 = 1;
 const DEFLATED: u8 = 1;
 const DELTA: u8 = 2;
 const CHECKSUM_CHARS: usize = 6;
-/// The best that miniz_oxide does; links are short.
+/// The highest compression level of miniz_oxide, which is affordable because links are short.
 const DEFLATE_LEVEL: u8 = 10;
-/// The most bytes that a deflated content may unfold to: twice the longest text of a scenario.
+/// The maximum size of a link's content after decompression: twice the maximum size of a scenario's text.
 const CONTENT_BYTES_MAX: usize = 2 * super::bounds::TEXT_BYTES_MAX;
 
 /// The content of a link.
@@ -75,7 +75,7 @@ const CONTENT_BYTES_MAX: usize = 2 * super::bounds::TEXT_BYTES_MAX;
 pub struct Link {
     /// The scenario.
     pub scenario: Scenario,
-    /// The run as it was, where the link was made from one.
+    /// Fingerprints of the run from which the link was made, if it was made from a run.
     pub recorded: Option<Recorded>,
 }
 
@@ -86,22 +86,21 @@ pub struct Recorded {
     pub fingerprint: u64,
     /// The number of actions of the run.
     pub actions: u64,
-    /// Four bits from 0 to 15 each, at evenly spread moments: the lowest of the run's fingerprint
-    /// there. They tell where a replay diverged. Higher bits are not kept, and no more digests
-    /// than actions are read.
+    /// The lowest four bits of the run's fingerprint at evenly spaced steps, which show where a replay
+    /// diverged. Higher bits are not stored, and no more digests are read than there are actions.
     pub digests: Vec<u8>,
 }
 
-/// Packs a scenario, which must be one that its text can say. The result begins with `v1.`, has
-/// ASCII letters, digits, `-`, `_` and that one `.`, and ends with a letter or digit.
+/// Encodes a scenario as a link. The scenario must be expressible as scenario text. The result begins with
+/// `v1.`, contains only ASCII letters, digits, `-`, `_` and that one `.`, and ends with a letter or digit.
 ///
-/// It may be longer than [`LINK_CHARS_MAX`], and then [`decode`] refuses it: compare before you
-/// offer it to anyone.
+/// The result may be longer than [`LINK_CHARS_MAX`], in which case [`decode`] refuses it, so check its length
+/// before sharing it.
 pub fn encode(link: &Link) -> String {
     sealed(content::write(link))
 }
 
-/// Any content in a link's envelope: version, length, compression and checksum.
+/// Wraps any content in the link format, which adds a version, the length, compression and a checksum.
 pub(super) fn sealed(packed: Vec<u8>) -> String {
     sealed_with(packed, 0)
 }
@@ -129,12 +128,13 @@ fn sealed_with(packed: Vec<u8>, flags: u8) -> String {
 pub fn decode(text: &str) -> Result<Link, LinkError> {
     let invalid = |what| LinkError::Invalid { what };
     let link = content::read(&unsealed(text)?).map_err(invalid)?;
-    // A mistake in the blocks is reported by their readers, and the run still opens.
+    // Blocks are not validated here: their own parsers report mistakes, and the run still opens.
     check(&link.scenario.without_blocks()).map_err(invalid)?;
     Ok(link)
 }
 
-/// The SQL that a link holds. The reader may have a question about it, so that [`decode`] fails.
+/// Extracts the SQL from a link without parsing it. This works even if the SQL parser needs a clarification
+/// from the user, which makes [`decode`] fail.
 pub fn script_of(text: &str) -> Option<String> {
     content::script(&unsealed(text).ok()?).map(str::to_owned)
 }
@@ -142,7 +142,7 @@ pub fn script_of(text: &str) -> Option<String> {
 /// The inverse of [`sealed`].
 pub(super) fn unsealed(text: &str) -> Result<Vec<u8>, LinkError> {
     let too_long = |chars| LinkError::TooLong { chars, most: LINK_CHARS_MAX };
-    // Encoding twice makes up to five characters of one, and an address comes before the link.
+    // Percent-encoding twice turns one character into up to five, and the rest of a URL precedes the link.
     if text.len() > 6 * LINK_CHARS_MAX {
         return Err(too_long(text.chars().count()));
     }
@@ -158,7 +158,7 @@ pub(super) fn unsealed(text: &str) -> Result<Vec<u8>, LinkError> {
     unpack(&checked_payload(&link, body)?).map_err(|what| LinkError::Invalid { what })
 }
 
-/// The part after `v1.`; it is ASCII as far as it is a link.
+/// The part of the link after `v1.`. It is ASCII if the link is valid.
 fn body(link: &str) -> Result<&str, LinkError> {
     if link.is_empty() {
         return Err(LinkError::Empty);
@@ -183,7 +183,7 @@ fn body(link: &str) -> Result<&str, LinkError> {
 
 /// The length that the start of a link declares for the whole of it.
 fn declared_chars(link: &str) -> Option<usize> {
-    // Four characters are three bytes, and three bytes hold the length of any link.
+    // Four base64 characters decode to three bytes, which is enough for the length field of any link.
     let head = URL_SAFE_NO_PAD.decode(link.strip_prefix(PREFIX)?.get(..4)?).ok()?;
     let mut reader = Reader::new(&head);
     let length = reader.number("the length", LINK_CHARS_MAX as u64).ok()? as usize;
@@ -191,7 +191,7 @@ fn declared_chars(link: &str) -> Option<usize> {
     Some(PREFIX.len() + base64::encoded_len(bytes, false)? + CHECKSUM_CHARS)
 }
 
-/// The payload behind its length, once length and checksum agree with it.
+/// Verifies the link's length and checksum, and returns the payload that follows the length field.
 fn checked_payload(link: &str, body: &str) -> Result<Vec<u8>, LinkError> {
     if body.len() <= CHECKSUM_CHARS {
         return Err(LinkError::Truncated { missing: None });
@@ -205,7 +205,7 @@ fn checked_payload(link: &str, body: &str) -> Result<Vec<u8>, LinkError> {
     if expected != found {
         return Err(LinkError::Altered { expected: expected.into(), found: found.to_owned() });
     }
-    // From here on the text is what somebody's encoder made, and only a strange one makes these.
+    // The checksum matches, so the errors below can only come from a faulty encoder, not from damage.
     let invalid = |what: Phrase| LinkError::Invalid { what };
     let payload = URL_SAFE_NO_PAD
         .decode(&text[PREFIX.len()..])
@@ -237,21 +237,21 @@ fn unpack(payload: &[u8]) -> Read<Vec<u8>> {
     if flags & DELTA == 0 { Ok(content) } else { frozen::expand(&content) }
 }
 
-/// Checks that the scenario is one that its text can say.
+/// Checks that the scenario is expressible as text: printing and parsing it must give the same scenario.
 fn check(scenario: &Scenario) -> Result<(), Phrase> {
     let printed = text::print(scenario);
     let mut parsed = text::parse(&printed).map_err(|error| {
         let line = printed.lines().nth((error.line as usize).saturating_sub(1)).unwrap_or_default();
         phrase!("“{0}”: {1}", excerpt(line), error.message)
     })?;
-    // A text trims the blank lines around source code, which a link keeps as they were typed.
+    // Parsing trims the blank lines around source code, but a link keeps them, so ignore that difference.
     if parsed.config.definition.is_some() {
         parsed.config.definition.clone_from(&scenario.config.definition);
     }
     if parsed == *scenario {
         return Ok(());
     }
-    // Such as a note that begins with a space, or a key that is two words.
+    // A step can fail the round trip with, for example, a note that begins with a space or a two-word key.
     let mut steps = scenario.steps.iter().zip(&parsed.steps).zip(1..);
     Err(match steps.find(|((packed, said), _)| packed != said) {
         Some(((packed, _), place)) => {

@@ -1,7 +1,7 @@
-//! A scenario: a protocol, its configuration, and what happens, as one document.
+//! A scenario: one document with a protocol, its configuration, and the steps of a run.
 //!
-//! It is at once preset, lesson, regression test and share link. People write it as text
-//! ([`text`]), links carry it packed ([`link`]), [`run`] turns its steps into actions.
+//! The same type serves as built-in example, lesson, regression test and share link. People write it as text
+//! ([`text`]), links carry it in a packed form ([`link`]), and [`run`] turns its steps into actions.
 
 use crate::model::action::{ActionKind, Input};
 use crate::model::budget::Budget;
@@ -35,7 +35,7 @@ pub(crate) use header::budget as read_budget;
 pub(crate) use parse::is_header_word;
 pub use print::{print_network_of, print_workload};
 
-/// The bounds on a scenario. A document beyond one is refused, with the bound named.
+/// The size limits of a scenario. A scenario that exceeds one is refused with an error that names the limit.
 pub mod bounds {
     /// Steps in a scenario.
     pub const STEPS_MAX: usize = 10_000;
@@ -43,13 +43,13 @@ pub mod bounds {
     pub const TEXT_BYTES_MAX: usize = 262_144;
     /// Bytes of one title, description or note.
     pub const WORDS_BYTES_MAX: usize = 2_000;
-    /// Actions that a scenario may unfold to.
+    /// The maximum number of actions that a scenario's steps may expand to.
     pub const ACTIONS_MAX: u64 = 1_000_000;
-    /// Actions of one `step`.
+    /// The maximum number of actions that one `step` line may ask for.
     pub const STEP_ACTIONS_MAX: u32 = 100_000;
-    /// Links with conditions of their own: one for each pair of 100 nodes.
+    /// The maximum number of network links with their own conditions: one for each pair of 100 nodes.
     pub(crate) const LINKS_MAX: usize = 10_000;
-    /// Characters of a link.
+    /// The maximum number of characters in a share link.
     pub const LINK_CHARS_MAX: usize = 32_000;
 }
 
@@ -66,7 +66,7 @@ impl Language {
     /// All languages, English first.
     pub const ALL: [Language; 2] = [Language::En, Language::Zh];
 
-    /// The ending of `title` and `note` in a scenario's text.
+    /// The suffix that marks this language on the keywords `title` and `note`, as in `title.zh`.
     pub fn suffix(self) -> &'static str {
         match self {
             Language::En => "",
@@ -78,11 +78,12 @@ impl Language {
 /// A text in several languages.
 pub type Words = SortedMap<Language, String>;
 
-/// Tells the reader of a shared run that the notes before it were written for another run.
+/// The note, in each language, that marks where a shared run departs from the run for which the earlier notes
+/// were written.
 pub const DEPARTURE: [&str; 2] =
     ["From here on this run goes a way of its own.", "从这里起，这个运行走上了自己的路。"];
 
-/// The pace of a scenario after its steps.
+/// The scheduling mode in which a run continues after the scenario's steps.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
@@ -90,10 +91,10 @@ pub enum Pace {
     /// Messages arrive and timers fire when they are due.
     #[default]
     ByTime,
-    /// Nothing happens unless somebody makes it happen.
+    /// Manual mode: nothing happens unless the user triggers it.
     ByHand,
-    /// Any message or timer may be next, by the seed, and no time passes: every order of events,
-    /// however unlikely, has its turn.
+    /// The seed picks any message or timer as the next event, and no time passes. So every order of events
+    /// can occur, however unlikely it would be in real time.
     AtRandom,
 }
 
@@ -115,7 +116,8 @@ impl Pace {
         }
     }
 
-    /// The schedule that picks the action of a scenario's `step`. By hand it is time.
+    /// The schedule that picks the actions of a scenario's `step` line. In manual mode they are picked by due
+    /// time.
     pub fn schedule(self) -> Schedule {
         match self {
             Pace::ByTime | Pace::ByHand => Schedule::ByTime,
@@ -131,16 +133,16 @@ pub struct Scenario {
     pub protocol: u8,
     /// The title.
     pub title: Words,
-    /// Its subject, in a sentence or two.
+    /// A description of the scenario, in a sentence or two.
     pub about: Words,
     /// The configuration of its world.
     pub config: Config,
-    /// The pace after the steps.
+    /// The scheduling mode in which the run continues after the steps.
     pub pace: Pace,
-    /// Within which budget of events a search looks at what may happen after the steps; `None` for the
-    /// usual one. Nothing else depends on it.
+    /// The budget of events for a search that starts after the steps; `None` for the default budget. Nothing
+    /// but searches depends on it.
     pub budget: Option<Budget>,
-    /// The number of actions that have happened when it is opened in the page; the rest can be played.
+    /// The number of actions already applied when the page opens the scenario. The user can play the rest.
     pub open_at: u64,
     /// The steps, in order.
     pub steps: Vec<Step>,
@@ -148,18 +150,18 @@ pub struct Scenario {
     pub blocks: Blocks,
 }
 
-/// One line of what happens.
+/// One step of a scenario: a note, an expectation, or something that happens.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
     /// Narration for this moment.
     Note(Language, String),
-    /// Something that must be so at this moment.
+    /// An assertion about the state at this point of the run.
     Expect(Expectation),
     /// Everything due within this many milliseconds happens.
     Run(u32),
     /// Everything due until this moment, in milliseconds, happens.
     At(u64),
-    /// The next so many things that are due happen.
+    /// This many further actions happen, picked by the scenario's schedule.
     Steps(u32),
     /// Every message in flight is delivered, oldest first, and so are those sent meanwhile; timers
     /// do not fire and no time passes.
@@ -168,11 +170,11 @@ pub enum Step {
     Wait(u32),
     /// Something happens to messages in flight.
     Message(MessageVerb, Selector),
-    /// Anything else; never an action on a message.
+    /// Any other action. Actions on messages always use `Step::Message` instead.
     Act(ActionKind),
 }
 
-/// The fate of a message.
+/// What a step does to a message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MessageVerb {
     /// It arrives.
@@ -208,7 +210,7 @@ pub struct Selector {
     pub to: Option<Endpoint>,
     /// The kind of message.
     pub kind: Option<u8>,
-    /// The place among equal ones, the oldest being zero.
+    /// The index among the matching messages, where the oldest is zero.
     pub nth: u32,
 }
 
@@ -226,7 +228,7 @@ impl Scenario {
         Scenario::of(protocol, entry.usual())
     }
 
-    /// An empty scenario of a protocol that a text defines.
+    /// An empty scenario of a user-defined protocol.
     pub fn defined(definition: Definition) -> Self {
         let is_module = definition.declarations.module.is_some();
         let id = if is_module { protocols::wasm::ID } else { protocols::PYTHON };
@@ -241,7 +243,8 @@ impl Scenario {
         };
         let mut config = Config { definition, ..default_config(descriptor) };
         config.nodes = config.design().and_then(|design| design.nodes).unwrap_or(config.nodes);
-        // Links rely on the defaults, so only declarations that no stored source has may change them.
+        // Stored links rely on the default number of clients, so it may change only for protocols with
+        // declarations that no source code in an older link has.
         let is_declared = config.module().is_some()
             || config.scripted().is_some()
             || config.design().is_some_and(|it| it.nodes.is_some() || it.budget.is_some());
@@ -260,17 +263,17 @@ impl Scenario {
         }
     }
 
-    /// Its configuration before any header line, which texts and links leave out.
+    /// The configuration before any header line is applied. Texts and links omit values equal to these.
     fn defaults(&self) -> Config {
         Scenario::of(self.protocol, self.config.definition.clone()).config
     }
 
-    /// The entry that makes its worlds.
+    /// The protocol's registry entry, which creates the worlds for this scenario.
     pub fn entry(&self) -> Entry {
         REGISTRY[usize::from(self.protocol)].for_config(&self.config)
     }
 
-    /// True if its protocol is one that a Rust program brings.
+    /// True if the protocol is supplied by a Rust program that uses this library.
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn is_native(&self) -> bool {
         self.config.definition.as_ref().and_then(Definition::machine).is_some()
@@ -346,7 +349,7 @@ stdx::printed_as_said!(TextError);
 
 impl std::error::Error for TextError {}
 
-/// The nodes and clients that a scenario's steps name must exist; the first that does not.
+/// The name of the first node or client that the step refers to but the cluster does not have, if any.
 pub(crate) fn unknown_participant(config: &Config, step: &Step) -> Option<Phrase> {
     let node = |id: NodeId| (id.0 >= config.nodes).then(|| id.said());
     let client = |id: ClientId| (id.0 >= config.clients).then(|| phrase!("client {0}", id));

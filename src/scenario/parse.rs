@@ -151,8 +151,9 @@ fn parse_of(
     Ok((scenario, step_lines))
 }
 
-/// Gives a design the cluster that it declares for the scenario's settings, which other lines then override.
-/// The header reports wrong `set` lines.
+/// Applies the `set` lines first, so that a user-defined design gets the cluster that it declares for those
+/// settings. Other header lines can then override that cluster. Invalid `set` lines are skipped here, and
+/// reported when the header is parsed.
 fn declare_by_settings(text: &str, scenario: &mut Scenario) {
     let (descriptor, is_design) = (scenario.descriptor(), scenario.config.is_design());
     for mut line in super::sites::lines_of(text, "set").take_while(|_| is_design) {
@@ -165,7 +166,8 @@ fn declare_by_settings(text: &str, scenario: &mut Scenario) {
     }
 }
 
-/// Checks that a scenario can have the steps of this line, with which it has `count`.
+/// Checks that the steps `added` by this line are allowed. `count` is the scenario's number of steps
+/// including them.
 fn check_added(line: &Line<'_>, scenario: &Scenario, added: &[Step], count: usize) -> Parsed<()> {
     if count > STEPS_MAX {
         return line.error(phrase!("a scenario has at most {0} steps", STEPS_MAX));
@@ -194,7 +196,7 @@ fn registered_protocol(line: &mut Line<'_>, program: Option<Program>) -> Parsed<
     Ok(Scenario::of(protocol, definition))
 }
 
-/// Reads one line of steps for a scenario, in which it may name all that the scenario has.
+/// Parses one line of steps, resolving the names in it against `scenario`.
 ///
 /// # Errors
 /// As [`parse`].
@@ -237,7 +239,7 @@ pub(crate) fn is_header_word(word: &str) -> bool {
     plain == "protocol" || HEADERS.split([',', ' ']).any(|header| header == plain && plain != "or")
 }
 
-/// Reads a step, which may unfold to several; false where the keyword is none.
+/// Parses a step line, which may expand to several steps. Returns false if the keyword is not that of a step.
 fn step(
     line: &mut Line<'_>,
     keyword: &str,
@@ -288,7 +290,7 @@ fn step(
     Ok(true)
 }
 
-/// Reads a step that is an action; false where the keyword is none.
+/// Parses a step that is an action. Returns false if the keyword is not that of an action.
 fn act(
     line: &mut Line<'_>,
     keyword: &str,
@@ -373,7 +375,8 @@ fn act(
     Ok(true)
 }
 
-/// `n1 n2 | n3 A`: all groups but the last are cut off; whoever is not named is with the last.
+/// Parses the groups of a partition, such as `n1 n2 | n3 A`. Each group but the last is cut off from the
+/// rest, and nodes that are not named stay with the last group.
 fn partition(line: &mut Line<'_>, steps: &mut Vec<Step>, config: &Config) -> Parsed<()> {
     let mut groups = vec![line.members()?];
     while line.accept("|") {
@@ -394,7 +397,7 @@ fn partition(line: &mut Line<'_>, steps: &mut Vec<Step>, config: &Config) -> Par
     Ok(())
 }
 
-/// Reads the inputs of an action whose line has them one after the other.
+/// Parses the arguments of an action whose line simply lists them in order.
 fn inputs(line: &mut Line<'_>, descriptor: &Descriptor, form: &ActionForm) -> Parsed<Inputs> {
     let mut inputs = Inputs::default();
     for input in form.inputs {
@@ -415,7 +418,7 @@ fn inputs(line: &mut Line<'_>, descriptor: &Descriptor, form: &ActionForm) -> Pa
     Ok(inputs)
 }
 
-/// What follows `choose`.
+/// Parses the rest of a `choose` line.
 fn choice(line: &mut Line<'_>) -> Parsed<ActionKind> {
     let node = line.node()?;
     let outcome = line.number("the index of an option", 0, (OUTCOMES_MAX - 1).into())? as u16;
@@ -426,7 +429,7 @@ fn choice(line: &mut Line<'_>) -> Parsed<ActionKind> {
     }
 }
 
-/// What follows `command` or `action`.
+/// Parses the rest of a `command` or `action` line.
 fn command(
     line: &mut Line<'_>,
     keyword: &str,
@@ -455,7 +458,7 @@ fn command(
     }
 }
 
-/// `A put x 5 to n1`: the node is optional.
+/// Parses a client's request, such as `A put x 5 to n1`. The node is optional.
 fn invocation(line: &mut Line<'_>, descriptor: &Descriptor) -> Parsed<ActionKind> {
     let client = line.client()?;
     let mut words = line.rest();

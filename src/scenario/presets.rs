@@ -1,4 +1,4 @@
-//! The scenarios that ship with the playground: each is preset, lesson and test in one file.
+//! The built-in scenarios. Each is one file that serves as example, lesson and test.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -12,12 +12,12 @@ static POSITIONS: LazyLock<BTreeMap<&str, usize>> = LazyLock::new(|| {
     lines.filter(|line| !line.starts_with('#')).zip(0..).collect()
 });
 
-/// The folder with all of them.
+/// The embedded folder that holds all built-in scenarios.
 pub fn folder() -> &'static Dir<'static> {
     &SCENARIOS
 }
 
-/// A shipped scenario.
+/// A built-in scenario.
 #[derive(Clone, Copy, Debug)]
 pub struct Preset {
     /// `protocol/behaviour`, the path below `scenarios/` without its ending.
@@ -27,7 +27,7 @@ pub struct Preset {
 }
 
 impl Preset {
-    /// False for a scenario that has a successor. Stored links name it, but no list offers it.
+    /// False for a scenario that another has superseded. It is kept for stored links, but appears in no list.
     pub fn is_listed(&self) -> bool {
         POSITIONS.contains_key(self.id)
     }

@@ -68,7 +68,7 @@ fn header(scenario: &Scenario, descriptor: &Descriptor, sites: &Sites) -> Vec<St
         line(format!("network {}", print_network(&config.network, &network)));
     }
     for (&(from, to), conditions) in &config.links {
-        // A link that is as the network must still say something.
+        // A `link` line needs at least one condition, so print the delay if all are at their defaults.
         let mut text = print_network(conditions, &config.default_link(from, to));
         if text.is_empty() {
             text = delay(conditions).to_string();
@@ -99,7 +99,7 @@ fn header(scenario: &Scenario, descriptor: &Descriptor, sites: &Sites) -> Vec<St
     if off != RuleSet::default() {
         line(format!("without {}", names(off)));
     }
-    // Nodes of the same version share a line.
+    // Nodes with the same set of rules turned off share a line.
     let sets: SortedMap<u64, ()> = config.rules_off_at.values().map(|off| (off.0, ())).collect();
     for off in sets.keys().map(|off| RuleSet(*off)) {
         let alike = config.rules_off_at.iter().filter(|(_, other)| **other == off);
@@ -135,7 +135,7 @@ pub fn print_network(conditions: &LinkConditions, base: &LinkConditions) -> Stri
     Phrase::join(parts, " ").to_string()
 }
 
-/// The workload of clients that ask by themselves, and its pauses.
+/// Prints a workload's name and the range of pauses between a client's operations.
 pub fn print_workload(conditions: &WorkloadConditions) -> Phrase {
     let id = WORKLOADS.get(usize::from(conditions.workload)).map_or("?", |workload| workload.id);
     phrase!("{0} every {1}..{2}", id, conditions.rest_min_ms, conditions.rest_max_ms)
@@ -193,12 +193,12 @@ fn step_line(descriptor: &Descriptor, sites: &Sites, step: &Step) -> Phrase {
                 _ => Phrase::field(&verb.word(), &message),
             }
         }
-        // Transcripts say `lie`, and so do stored scenarios.
+        // Print `forge` here. The action's own template says `lie`, as transcripts and stored scenarios do.
         Step::Act(kind @ ActionKind::Lie { .. }) => {
             let form = ActionForm { line: "forge {node} {argument} {claim}", ..*kind.form() };
             action_line(descriptor, sites, &form, &kind.inputs(), "")
         }
-        // Never about a message: steps name these by link and kind.
+        // No message is passed, because steps refer to messages through `Step::Message`, by link and kind.
         Step::Act(kind) => action_line(descriptor, sites, kind.form(), &kind.inputs(), ""),
     }
 }

@@ -1,5 +1,6 @@
-//! A protocol's own text. A scenario of `protocol written` carries it behind its steps: all that follows a
-//! line `program` is that text, so nothing in it has to be marked, and it can be pasted as it is.
+//! The source code of a user-defined protocol within a scenario. A scenario of `protocol written` carries it
+//! after its steps: everything after the line `program` is source code, so it needs no escaping and can be
+//! pasted as it is.
 
 use super::line_reader::{Line, Parsed};
 use super::{Scenario, TextError};
@@ -7,21 +8,22 @@ use crate::protocol::{Definition, Fault, Source};
 use crate::protocols::{self, Entry};
 use stdx::text_file;
 
-/// The word that begins it. A number behind it is the version of its language; none is the first.
+/// The keyword that starts the source code. An optional number after it is the language version, by default
+/// 1.
 const KEYWORD: &str = "program";
 
-/// A protocol's text, tidied, and where it was found.
+/// A protocol's normalised source code, and its position in the original text.
 pub(super) struct Program {
-    /// `None` for source code alone, which is in the latest version.
+    /// The language version. `None` for source code outside a scenario, which uses the latest version.
     version: Option<u32>,
     source: String,
     /// The number of the line with the keyword; zero where there is none.
     keyword: u32,
-    /// The lines before its first that says something, and the blanks before each.
+    /// The number of leading blank lines, and the width of the common indentation, that were removed.
     before: (u32, u32),
 }
 
-/// Splits a scenario's text at its program.
+/// Splits a scenario's text into the part before the `program` line and the source code after it.
 pub(super) fn split(text: &str) -> (&str, Option<Program>) {
     let mut start = 0;
     for (number, line) in (1..).zip(text.split_inclusive('\n')) {
@@ -40,8 +42,8 @@ pub(super) fn split(text: &str) -> (&str, Option<Program>) {
 }
 
 impl Program {
-    /// Takes away what a text gets on its way: the ends of Windows' lines, empty lines around it, and the
-    /// blanks before a whole block that was moved to the right.
+    /// Normalises pasted source code: removes Windows carriage returns, leading and trailing blank lines, and
+    /// the indentation that all lines share.
     fn tidied(text: &str, version: Option<u32>, keyword: u32) -> Self {
         let lines: Vec<&str> =
             text.split('\n').map(|line| line.strip_suffix('\r').unwrap_or(line)).collect();
@@ -69,7 +71,7 @@ impl Program {
         TextError { line: self.keyword, column: 1, message: message.into() }
     }
 
-    /// An error at its place in the text before it was tidied.
+    /// Converts an error's position in the normalised source code to its position in the original text.
     fn placed(&self, Fault { line, column, message }: Fault) -> TextError {
         let (lines, blanks) = self.before;
         TextError { line: self.keyword + lines + line, column: column + blanks, message }
@@ -83,7 +85,8 @@ impl Program {
     }
 }
 
-/// Moves an error of source code to its place in a text: that source code, or a scenario that ends with it.
+/// Converts an error's position in normalised source code to its position in `text`, which is either that
+/// source code or a scenario that ends with it.
 #[cfg(not(target_arch = "wasm32"))]
 pub fn placed_in(text: &str, TextError { line, column, message }: TextError) -> TextError {
     Program::within(text).placed(Fault { line, column, message })
@@ -98,8 +101,8 @@ pub fn all_errors(text: &str, first: TextError) -> Vec<TextError> {
     if errors.contains(&first) { errors } else { vec![first] }
 }
 
-/// The protocol's text that a scenario brings, names behind its protocol, or leaves to be the usual one;
-/// `None` where the protocol is defined in code.
+/// The definition of a user-defined protocol, from the scenario's own source code, from the example named on
+/// its `protocol` line, or else from the default example. `None` for a built-in protocol.
 pub(super) fn definition(
     line: &mut Line<'_>,
     entry: &Entry,
@@ -129,10 +132,10 @@ pub(super) fn definition(
     }
 }
 
-/// The scenario of a protocol's text alone, in which nothing has happened.
+/// Makes a scenario without steps from a protocol's source code.
 ///
 /// # Errors
-/// The first thing that is wrong with the text, with its place.
+/// The first error in the source code, with its position.
 pub fn read(text: &str) -> Result<Scenario, TextError> {
     read_for(protocols::PYTHON, text)
 }
@@ -152,7 +155,7 @@ fn read_for(protocol: &str, text: &str) -> Result<Scenario, TextError> {
     Ok(Scenario::of(protocol, program.read(&entry)?))
 }
 
-/// The lines that carry a protocol's text; none where it is defined in code.
+/// The lines of a scenario's text that hold its protocol's source code; none for a built-in protocol.
 pub(super) fn lines(scenario: &Scenario) -> Vec<String> {
     let Some(definition) = scenario.config.text() else {
         return Vec::new();

@@ -1,4 +1,4 @@
-//! Steps to actions. The same unfolding serves the page, the command line, links and tests.
+//! Expands a scenario's steps into actions. The page, the command line, links and tests all use this code.
 
 use super::bounds::ACTIONS_MAX;
 use super::{MessageVerb, Pace, Selector, Step};
@@ -7,7 +7,8 @@ use crate::model::ids::MessageId;
 use crate::world::{MessageInfo, Refusal, Schedule, World};
 use stdx::{Phrase, Say, phrase};
 
-/// The most deliveries that one `settle` makes before it says that the network never quietens.
+/// The maximum number of deliveries in one `settle` step. After that the step fails, because the network
+/// never becomes quiet.
 const SETTLE_MAX: u32 = 10_000;
 
 /// Why a step could not be carried out.
@@ -19,9 +20,9 @@ pub enum StepError {
     NoMessage,
     /// Fewer such messages are in flight than it asks for.
     FewerMessages(usize),
-    /// Nothing more happens by itself.
+    /// No further event is scheduled.
     NothingLeft,
-    /// The network does not quieten.
+    /// A `settle` step reached its limit with messages still in flight.
     NeverSettles,
     /// More actions than a run may have.
     TooManyActions,
@@ -54,8 +55,8 @@ impl From<Refusal> for StepError {
     }
 }
 
-/// Something that a step drives: it holds a world and applies actions to it in its own way, by
-/// recording them, or writing them down.
+/// Holds the world to which a step's actions are applied. An implementation may also record the actions, or
+/// write them to a transcript.
 pub trait Driver {
     /// The world as it is.
     fn world(&self) -> &World;
@@ -76,11 +77,11 @@ impl Driver for World {
     }
 }
 
-/// Carries out one step. A step leaves nothing behind but the world: time that passes with nothing
-/// due is an action too.
+/// Carries out one step. A step keeps no state outside the world, so even time that passes with nothing due
+/// is applied as an action.
 ///
 /// # Errors
-/// Why the step is impossible; the actions before the failing one have happened.
+/// Why the step is impossible; the actions before the failing one have been applied.
 pub fn step(driver: &mut dyn Driver, pace: Pace, step: &Step) -> Result<(), StepError> {
     let mut rest = Unfolding::of(driver.world(), step)?;
     while rest.advance(driver, pace)? {}
@@ -91,7 +92,7 @@ pub fn step(driver: &mut dyn Driver, pace: Pace, step: &Step) -> Result<(), Step
 pub enum Unfolding {
     /// All that is due by a moment, in milliseconds.
     Until(u64),
-    /// So many actions of the schedule.
+    /// This many more actions, picked by the schedule.
     Steps(u32),
     /// At most so many deliveries.
     Settle(u32),
@@ -100,7 +101,7 @@ pub enum Unfolding {
 }
 
 impl Unfolding {
-    /// A step that begins in this world.
+    /// Prepares to carry out `step`, starting from `world`.
     pub fn of(world: &World, step: &Step) -> Result<Self, StepError> {
         let now_ms = world.now_ms();
         let actions = match step {
@@ -157,7 +158,7 @@ impl Unfolding {
     }
 }
 
-/// The messages that a selector means now: one, or all that fit.
+/// The messages in flight that a selector selects: a single one, or all that match.
 fn chosen(world: &World, selector: &Selector) -> Result<Vec<MessageId>, StepError> {
     let found = matching(world, selector);
     match (found.len(), selector.is_single()) {

@@ -1,4 +1,5 @@
-//! Scenarios of a text that lists its own steps, as SQL does. The first setting is the text's level.
+//! Scenarios for source code that lists its own steps, as an SQL script does. The protocol's first setting is
+//! the isolation level.
 
 use super::{Language, Pace, Scenario, Step};
 use crate::model::action::ActionKind;
@@ -7,17 +8,17 @@ use crate::model::ids::NodeId;
 /// A step of a script: the index of its action, and the outcome of its choice.
 pub(crate) type ScriptedStep = (u8, u16);
 
-/// The title of a text without one, in each language.
+/// The default title of a script's scenario, in each language.
 const TITLES: [&str; 2] = ["Your own SQL", "你自己的 SQL"];
 
 impl Scenario {
-    /// True if the title fits every run of every text.
+    /// True if the scenario has the generic default title, which describes no particular script or run.
     pub fn has_default_title(&self) -> bool {
         self.name() == TITLES[0]
     }
 
-    /// This scenario's text at a level, with these steps and without narration.
-    /// It opens after `shown` of the steps.
+    /// A scenario that runs the same script at the isolation level `level`, with these steps and no notes.
+    /// The page opens it after the first `shown` steps.
     pub fn with_scripted_steps(
         &self,
         level: u32,
@@ -36,9 +37,9 @@ impl Scenario {
         Scenario { title: self.title.clone(), pace: Pace::ByHand, ..scenario }
     }
 
-    /// The text's steps in their written order. If the scenario's level cannot run the text, a
-    /// database's default level replaces it: the setting's default, or the first level. `None` if the text
-    /// lists no steps.
+    /// A scenario that runs the script's steps in their written order. If the script cannot run at this
+    /// scenario's isolation level, a database's default level is used instead: the setting's default, or the
+    /// first level. `None` if the source code lists no steps.
     pub fn in_written_order(&self) -> Option<Scenario> {
         let levels = (0..).zip(self.config.scripted()?);
         let possible = levels.filter_map(|(level, run)| Some((level, run.as_ref().ok()?)));

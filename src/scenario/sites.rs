@@ -15,12 +15,13 @@ const ROUND_TRIP: &str = "a round trip in milliseconds";
 
 type Reader = fn(&str, &mut Scenario) -> Parsed<()>;
 
-/// A direct call would bring the reader into the page's first load.
+/// The parser of `site` and `rtt` lines. It is called through a pointer, because a direct call would put its
+/// code into the page's initial download.
 static READER: OnceLock<Reader> = OnceLock::new();
 
 /// Makes the reader available. The page calls this once it has fetched the code.
 pub fn set_reader() {
-    // The optimiser would turn the only possible value into a direct call.
+    // Without `black_box` the optimiser would turn the pointer's only possible value into a direct call.
     READER.get_or_init(|| std::hint::black_box(read_lines as Reader));
 }
 
@@ -37,7 +38,7 @@ pub(super) fn read(text: &str, scenario: &mut Scenario) -> Parsed<()> {
     }
 }
 
-/// The lines with this keyword, read up to the word after it.
+/// The lines outside blocks that begin with `keyword`, each positioned just after the keyword.
 pub(super) fn lines_of<'a>(text: &'a str, keyword: &'a str) -> impl Iterator<Item = Line<'a>> {
     let mut blocks = BlockScanner::default();
     Lines::of(text).filter_map(move |mut line| {
@@ -118,7 +119,7 @@ pub fn name(line: &mut Line<'_>, sites: &Sites) -> Parsed<String> {
     }
 }
 
-/// `nodes` and `clients` are the numbers that the header declares.
+/// Parses the members of a site. `nodes` and `clients` are the counts that the header declares.
 fn members(
     line: &mut Line<'_>,
     sites: &Sites,
@@ -153,7 +154,7 @@ fn members(
     Ok(members)
 }
 
-/// A round trip with a decimal point, as the simulator takes it.
+/// A round-trip time that was written with a decimal point, rounded to the simulator's whole milliseconds.
 struct FractionalMs {
     rounded: u32,
     is_exact: bool,
@@ -172,7 +173,7 @@ fn fractional_ms(word: &str) -> Option<FractionalMs> {
     (rounded <= SPAN_MS_MAX).then_some(FractionalMs { rounded, is_exact })
 }
 
-/// A note for each round trip of a text that is rounded, after the number of its line.
+/// A line number and a note for each round-trip time in the text that had to be rounded.
 pub fn rounding_notes(text: &str) -> Vec<(u32, Phrase)> {
     let note = |mut line: Line<'_>| {
         let mut word = || line.word(ROUND_TRIP).ok();
@@ -190,7 +191,7 @@ pub fn rounding_notes(text: &str) -> Vec<(u32, Phrase)> {
     lines_of(text, "rtt").filter_map(note).collect()
 }
 
-/// `places` has the place of each site's name.
+/// Parses the `rtt` lines. `places` holds the position of each site's name, for error messages.
 fn read_round_trips(text: &str, sites: &mut Sites, places: &[TextError]) -> Parsed<()> {
     let mut given: Vec<Vec<Option<u32>>> =
         (1..=sites.len()).map(|count| vec![None; count]).collect();

@@ -1,5 +1,5 @@
-//! A run in words: each action with what it did, each note, each expectation. What the command line
-//! prints, what golden tests compare, and the same natively and in WebAssembly.
+//! The textual transcript of a run: each action with its effects, each note and each expectation. The command
+//! line prints it and golden tests compare it. It is identical in native builds and in WebAssembly.
 
 mod source;
 
@@ -40,13 +40,13 @@ struct Writer {
     lines: Vec<String>,
     /// Each node in a line, as it was last printed.
     summaries: Vec<String>,
-    /// The number of invariants that had been false.
+    /// The number of invariant violations that have been printed so far.
     violations: usize,
     /// The size of the lines of all actions.
     bytes: u64,
     /// Set where changed fields are printed instead of summaries.
     fields: Option<Fields>,
-    /// The number of lines about the start, which a choice at the start replaces.
+    /// The number of lines that describe the nodes' start. A `choose … at start` action replaces them.
     start_lines: usize,
     /// The index of the line of `loop`, and the number of actions up to it.
     cycle: Option<(usize, u64)>,
@@ -54,7 +54,8 @@ struct Writer {
     awaited: Option<Phrase>,
 }
 
-/// The most bytes of a transcript: a node can print far more than it holds.
+/// The maximum size of a transcript in bytes. It needs its own limit, because a node can print far more than
+/// it holds in memory.
 const BYTES_MAX: u64 = 500_000_000;
 
 impl Writer {
@@ -95,7 +96,7 @@ impl Writer {
         self.lines.extend(later);
     }
 
-    /// What the handler chose and printed. Numbers that the seed drew are left out.
+    /// Writes the handler's choices and printed output. Random numbers drawn from the seed are left out.
     fn output(&mut self) {
         for choice in self.sim.choices().iter().filter(|it| !(it.is_random && it.is_drawn)) {
             self.lines.push(format!("{:17}chooses {}", "", choice.value));
@@ -135,7 +136,7 @@ impl Writer {
         (self.sim, self.lines)
     }
 
-    /// The messages that were sent, each after what `sender` makes of its origin.
+    /// Writes the messages that were sent. `sender` formats the prefix that names each message's sender.
     fn messages(&mut self, ids: &[MessageId], sender: fn(Endpoint) -> String) {
         let sim = &self.sim;
         // One line for messages that differ only in their receiver.
@@ -203,7 +204,7 @@ impl Driver for Writer {
         let ignores_time =
             self.sim.config().design().is_some_and(|it| it.is_declared && !it.reads_clock);
         match action.kind {
-            // The step that makes the choice shows it.
+            // The outcome is printed later, with the step that makes the choice.
             ActionKind::Choose { .. } => {}
             ActionKind::ChooseAtStart { .. } => self.start(),
             ActionKind::Loop => {
@@ -231,8 +232,8 @@ pub fn report(scenario: &Scenario) -> Report {
     report_with_end(scenario).0
 }
 
-/// As [`report`]. If a step is impossible, also its place among the steps and that of its failure among the
-/// failures, both from zero.
+/// Like [`report`], but if a step is impossible, also returns the index of that step and the index of its
+/// entry in the report's failures.
 pub fn report_with_end(scenario: &Scenario) -> (Report, Option<(usize, usize)>) {
     let (report, causes, _) = report_with_causes(scenario);
     let end = causes.iter().enumerate().find_map(|(index, cause)| match cause {
@@ -351,8 +352,8 @@ pub fn excerpt(scenario: &Scenario, steps: Range<usize>) -> Result<Vec<String>, 
     Ok(escaped(writer.finish().1))
 }
 
-/// Reasons, values and labels are a user's text, which must not pass for a line of the transcript. Notes and
-/// the last line begin with an empty line of ours.
+/// Escapes each line, because reasons, values and labels come from the user and must not be able to fake a
+/// transcript line. A leading newline is kept: the transcript itself puts one before notes and the last line.
 fn escaped(mut lines: Vec<String>) -> Vec<String> {
     for line in &mut lines {
         let start = usize::from(line.starts_with('\n'));
@@ -363,7 +364,8 @@ fn escaped(mut lines: Vec<String>) -> Vec<String> {
     lines
 }
 
-/// An invariant that is false at the end must be expected to be; silence means that all hold.
+/// The violated invariants that the scenario does not expect to be violated. An invariant that no expectation
+/// mentions is expected to hold.
 fn unexpected_violations(scenario: &Scenario, sim: &World) -> Vec<(&'static str, String)> {
     let mut expected: SortedMap<u8, bool> = SortedMap::new();
     for step in &scenario.steps {
@@ -381,8 +383,8 @@ fn unexpected_violations(scenario: &Scenario, sim: &World) -> Vec<(&'static str,
         .collect()
 }
 
-/// Plays a scenario's steps and then on by time until `actions` actions have been applied; for
-/// measuring. Returns the fingerprint.
+/// Plays a scenario's steps, and then continues in order of due time until `actions` actions have been
+/// applied. Used for benchmarks. Returns the fingerprint.
 ///
 /// # Errors
 /// Why the scenario cannot be played.

@@ -1,4 +1,5 @@
-//! The one function that changes a world, and the question whether it would.
+//! `World::apply`, the only function that changes a world, and `World::check`, which tests whether an action
+//! is possible.
 
 use std::sync::Arc;
 
@@ -236,7 +237,7 @@ impl World {
                 _ => Ok(()),
             },
             ActionKind::SyncDisk(node) => {
-                // Messages that wait for the disk are sent by the node, which must not stand still.
+                // Syncing makes the node send the messages that waited for the disk, so it must be running.
                 self.must_be_up(*node)?;
                 if self.nodes[node.index()].is_disk_held() {
                     Ok(())
@@ -397,12 +398,12 @@ impl World {
         self.expect_timers(id);
     }
 
-    /// A crash, before the checkers look.
+    /// Crashes a node, without checking the invariants afterwards.
     pub(super) fn power_off(&mut self, id: NodeId) {
         self.cover_crash(id);
         let rules = self.rules_of(id);
         let slot = Arc::make_mut(&mut self.nodes[id.index()]);
-        // A disk whose writes are held tells by itself what is on it.
+        // If writes are held back, `slot.disk` already holds what is really on the disk.
         if !slot.is_disk_held() {
             slot.disk = Some(self.machine.surviving(slot.disk_now(self.machine), rules));
         }
@@ -459,7 +460,7 @@ impl World {
         self.ask(id);
     }
 
-    /// Sends a client's open request to its contact.
+    /// Sends a client's open request to the node that it currently contacts.
     fn ask(&mut self, id: ClientId) {
         let client = &mut Arc::make_mut(&mut self.clients)[id.index()];
         let (contact, asked_before) = (client.contact, client.asked_before(self.machine));
@@ -486,7 +487,7 @@ impl World {
         let client = &mut Arc::make_mut(&mut self.clients)[id.index()];
         if let Some(open) = client.open.take() {
             self.history.give_up(open.id, self.step);
-            // The operation may still take effect: only a new session can be told apart from it.
+            // The abandoned operation may still take effect, so later ones need a new session to be distinct.
             client.session = self.next_session;
             client.sequence = 0;
             self.next_session += 1;
@@ -494,7 +495,7 @@ impl World {
         }
     }
 
-    /// A client that asks by itself rests before its next operation.
+    /// Schedules the client's next workload operation after a random pause. Does nothing without a workload.
     pub(super) fn rest(&mut self, id: ClientId) {
         let Some(workload) = self.config.workload else { return };
         let client = &mut Arc::make_mut(&mut self.clients)[id.index()];
@@ -528,7 +529,7 @@ impl World {
                 client.open = None;
                 self.rest(id);
             }
-            // Only the node that the client is waiting for may send it elsewhere.
+            // Ignore a redirect from any node but the one that the client is waiting for.
             Answer::Redirect(_) if from != client.contact => {}
             Answer::Redirect(None) => {}
             Answer::Redirect(Some(hint)) => {

@@ -1,5 +1,5 @@
-//! A client: one operation at a time, asked of one node, then of the next, until it is answered or
-//! the client gives up. The same client serves every protocol.
+//! A simulated client. It has one operation open at a time, and sends it to one node after another until it
+//! gets a reply or gives up. The same client serves every protocol.
 
 use crate::model::ids::{NodeId, OperationId};
 use crate::model::operation::{Operation, Text};
@@ -15,7 +15,7 @@ pub(crate) const REDIRECTIONS_MAX: u8 = 8;
 /// A client outside the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Client {
-    /// Changes when the client gives up.
+    /// The client's session number, which changes when the client gives up on an operation.
     pub(crate) session: u32,
     /// Counts the session's operations.
     pub(crate) sequence: u32,
@@ -25,7 +25,8 @@ pub struct Client {
     pub(crate) open: Option<OpenOperation>,
     /// The number of operations it has called.
     pub(crate) called: u32,
-    /// When it next asks by itself, in milliseconds; it does only where the scenario has a workload.
+    /// The time of the client's next automatic request, in milliseconds. Used only if the scenario has a
+    /// workload.
     pub(crate) next_ms: u64,
     /// For each key the causal context that it was last given, to be handed back with its next write.
     pub(crate) contexts: Added<SortedMap<Text, Text>>,
@@ -36,14 +37,15 @@ pub struct Client {
 pub struct OpenOperation {
     pub(crate) id: OperationId,
     pub(crate) request: Request,
-    /// The node that was asked first, and did not send the client elsewhere.
+    /// The first node that received the request and did not redirect the client.
     pub(crate) first: NodeId,
     /// When the client asks again, in milliseconds.
     pub(crate) retry_ms: u64,
     /// When the client gives up, in milliseconds.
     pub(crate) give_up_ms: u64,
     pub(crate) redirections: u8,
-    /// The freshest place in the agreed order acknowledged to anyone when this was invoked.
+    /// The highest position in the agreed order that had been acknowledged to any client when this operation
+    /// was invoked.
     pub(crate) floor: u64,
 }
 
@@ -72,8 +74,8 @@ impl Client {
         self.contact
     }
 
-    /// The node that it asked first, where that is another than the one it asks now and the protocol
-    /// wants to know.
+    /// The node that received the open request first, if the client has since moved on to another node and
+    /// the protocol distinguishes such repeated requests.
     pub(crate) fn asked_before(&self, machine: &dyn Machine) -> Option<NodeId> {
         let open = self.open.as_ref().filter(|open| open.first != self.contact)?;
         machine.tells_repeats(&open.request.operation).then_some(open.first)

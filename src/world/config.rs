@@ -12,9 +12,9 @@ pub struct LinkConditions {
     pub delay_min_ms: u32,
     /// The longest delay, in milliseconds.
     pub delay_max_ms: u32,
-    /// The number of messages lost, of a thousand.
+    /// The probability that a message is lost, per mille.
     pub loss_permille: u32,
-    /// The number of messages that arrive twice, of a thousand.
+    /// The probability that a message arrives twice, per mille.
     pub duplicate_permille: u32,
     /// True if a message never overtakes another on the same link.
     pub ordered: bool,
@@ -35,13 +35,13 @@ impl Default for LinkConditions {
 /// A node's clock at the start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ClockConditions {
-    /// Local milliseconds per thousand true ones.
+    /// The local milliseconds that pass in 1000 ms of simulation time.
     pub rate_permille: u32,
     /// The time that it is ahead, in milliseconds.
     pub ahead_ms: u32,
 }
 
-/// The patience of clients.
+/// The clients' timeouts for retrying and for giving up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ClientConditions {
     /// After how long without an answer a client asks the next node, in milliseconds.
@@ -56,14 +56,14 @@ impl Default for ClientConditions {
     }
 }
 
-/// Clients that ask by themselves.
+/// The configuration of a workload, with which clients send requests automatically.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct WorkloadConditions {
     /// An index into [`crate::world::workload::WORKLOADS`].
     pub workload: u8,
-    /// The shortest rest of a client between two operations, in milliseconds.
+    /// The shortest pause between two operations of a client, in milliseconds.
     pub rest_min_ms: u32,
-    /// The longest.
+    /// The longest pause between two operations of a client, in milliseconds.
     pub rest_max_ms: u32,
 }
 
@@ -80,23 +80,23 @@ pub struct Config {
     pub network: LinkConditions,
     /// Links that differ, by sender and receiver.
     pub links: SortedMap<(Endpoint, Endpoint), LinkConditions>,
-    /// The patience of clients.
+    /// The clients' timeouts for retrying and for giving up.
     pub client: ClientConditions,
-    /// The workload of clients that ask by themselves, if they do.
+    /// The workload with which clients send requests automatically, if any.
     pub workload: Option<WorkloadConditions>,
-    /// Clocks that are not true.
+    /// The nodes whose clocks drift or start ahead of the simulation time.
     pub clocks: SortedMap<NodeId, ClockConditions>,
-    /// The rules that hold at the start.
+    /// The protocol rules that are turned on at the start.
     pub rules: RuleSet,
-    /// The rules that do not hold at some nodes, although others keep them.
+    /// The protocol rules that are turned off at individual nodes, while they are on at others.
     pub rules_off_at: SortedMap<NodeId, RuleSet>,
     /// The values of the protocol's settings, in order.
     pub settings: Vec<u32>,
-    /// Disks that are not empty at the start, in the words of the protocol.
+    /// The initial contents of the disks that are not empty, in the protocol's own syntax.
     pub disks: SortedMap<NodeId, String>,
     /// The data centres in which nodes and clients are; empty for none.
     pub sites: Sites,
-    /// The text that defines the protocol, where one does.
+    /// The protocol's definition, if it is user-defined.
     pub definition: Option<Definition>,
 }
 
@@ -107,11 +107,12 @@ impl Config {
     }
 }
 
-/// The bounds on a world. Reaching one is shown, never hidden.
+/// The limits of the simulator. Reaching one is always reported.
 pub mod bounds {
-    /// Messages in flight; what would be sent beyond is lost at once, and counted.
+    /// The maximum number of messages in flight. Further messages are lost at once, and counted.
     pub const MESSAGES_MAX: usize = 4096;
-    /// Messages in flight to one receiver: a node that stands still must not fill the network.
+    /// The maximum number of messages in flight to one receiver, so that a paused node cannot fill the
+    /// network.
     pub const RECEIVER_MESSAGES_MAX: usize = 512;
     /// Client operations in the history.
     pub const OPERATIONS_MAX: usize = 10_000;
@@ -119,12 +120,13 @@ pub mod bounds {
     pub const CLOCK_MS_MAX: u64 = 1_000_000_000;
     /// Delays, waits and jumps of one action, in milliseconds.
     pub const SPAN_MS_MAX: u32 = 10_000_000;
-    /// Units of work of one action, its handler and all invariants together; and of the start of all nodes.
+    /// The maximum units of work for one action, its handler and all invariants together. The same limit
+    /// applies to starting all nodes.
     pub const ACTION_WORK_MAX: u64 = language::WORK_MAX;
-    /// Units of work of a run: a few seconds.
+    /// The maximum units of work in a run, which take a few seconds.
     pub const RUN_WORK_MAX: u64 = 100_000_000;
     /// Values in the memory of a run, those of its checkpoints included.
     pub const RUN_VALUES_MAX: u64 = 10_000_000;
-    /// A clock's rate, in local milliseconds per thousand true ones.
+    /// The maximum rate of a node's clock, in local milliseconds per 1000 ms of simulation time.
     pub const RATE_PERMILLE_MAX: u32 = 10_000;
 }

@@ -1,7 +1,8 @@
-//! The work and the memory that a run has taken, counted the same on every machine.
+//! Counts the work and the memory that a run has used, identically on every machine.
 //!
-//! The memory is that of a run which keeps a copy of the world at each mark. The timeline of a user-defined
-//! protocol does so; a run that keeps none has the same bound, so that the page and the command line agree.
+//! A *mark* is passed after each fixed amount of work. Memory is counted as if the run kept a checkpoint of
+//! the world at each mark, as the timeline of a user-defined protocol does. A run without checkpoints has the
+//! same bound, so that the page and the command line agree.
 
 use std::sync::Arc;
 
@@ -9,26 +10,29 @@ use super::bounds::{RUN_VALUES_MAX, RUN_WORK_MAX};
 use super::{Payload, Refusal, World};
 use crate::protocol::Opaque;
 
-/// The work between two marks, and so the most that a seek replays: about a frame.
+/// The work between two checkpoints (marks), and so the most that seeking in the timeline must replay. It
+/// takes about one animation frame.
 const MARK_WORK: u64 = 250_000;
-/// The work of any action, and of each message that it sends. A million actions of a built-in protocol fit
-/// into a run.
+/// The base work charged for every action and, below, for each message that it sends. The values allow a run
+/// of a million actions of a built-in protocol.
 const ACTION_WORK: u64 = 50;
 const MESSAGE_WORK: u64 = 8;
 /// The memory of a message without its content, in values.
 const MESSAGE_VALUES: u64 = 2;
 
-/// No part of a world's state: it is in no fingerprint, and no handler sees it.
+/// The work and memory that a run has used. This is not part of a world's state: no fingerprint includes it,
+/// and no handler sees it.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Cost {
     work: u64,
-    /// The sum of the values and operations that the world held at each mark.
+    /// The total number of values and history records that the world held at all checkpoints (marks).
     values: u64,
     is_at_mark: bool,
 }
 
 impl World {
-    /// Adds the last action, whose handler and checkers have counted so much work.
+    /// Charges the run for the last action. `counted` is the work that its handler and the invariant checks
+    /// used.
     pub(super) fn add_cost(&mut self, counted: u64) {
         let messages = self.last.sent.len() as u64 + self.last.overflow;
         let before = self.cost.work;
@@ -44,7 +48,8 @@ impl World {
         self.cost.work
     }
 
-    /// True if the last action passed a mark.
+    /// True if the last action took the run's work past a multiple of `MARK_WORK`, so that a checkpoint is
+    /// due.
     pub(crate) fn is_at_mark(&self) -> bool {
         self.cost.is_at_mark
     }
@@ -70,12 +75,13 @@ impl World {
         values
     }
 
-    /// The share of the nearer bound that is used, per mille.
+    /// How much of its work limit or its memory limit the run has used, whichever is more, per mille.
     pub fn used_permille(&self) -> u64 {
         (self.cost.work / (RUN_WORK_MAX / 1000)).max(self.cost.values / (RUN_VALUES_MAX / 1000))
     }
 
-    /// Checks that a run may go on from here. Searches have limits of their own, and do not ask.
+    /// Checks that the run is within its work and memory limits. Searches do not call this, because they have
+    /// their own limits.
     pub fn within_bounds(&self) -> Result<(), Refusal> {
         if self.cost.work >= RUN_WORK_MAX {
             return Err(Refusal::Bound("units of work in a run", RUN_WORK_MAX));

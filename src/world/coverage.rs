@@ -15,14 +15,14 @@ use stdx::conclusion::LIMIT;
 use stdx::stable_hash::StableHasher;
 use stdx::{Phrase, phrase};
 
-/// The handlers that have run, and the rules that were off where they would have decided something: a bit
-/// for each, by its place in the descriptor. No part of a state or a fingerprint.
+/// The handlers that have run, and the rules that were off where they would have affected a decision. Each
+/// has one bit, at its index in the protocol's descriptor. Coverage is not part of a state or a fingerprint.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Coverage {
     messages: u64,
     timers: u64,
     commands: u64,
-    /// By their numbers among all kinds of operation.
+    /// A bit for each kind of client operation that was handled, at its index in `OPERATION_KINDS`.
     operations: u64,
     missed: u64,
     /// The invariants for which a module has reported facts; all, once a built-in protocol has a leader.
@@ -31,7 +31,7 @@ pub struct Coverage {
     pub(crate) cutoffs: Cutoffs,
 }
 
-/// Commands beyond the last bit share it.
+/// The bit for an index. Indices above 63, which commands can have, share the last bit.
 fn bit(place: usize) -> u64 {
     1 << place.min(63)
 }
@@ -66,7 +66,8 @@ impl World {
             return;
         }
         if self.is_disk_held(node) && self.config.source().is_none() {
-            // Any rule may decide which messages wait for the disk, and no handler cites it for that.
+            // Any rule may decide which messages wait for the disk, and handlers do not report that use, so
+            // count every rule that is off as missed.
             self.coverage.miss(self.rules_off_at(node));
         }
         let coverage = &mut self.coverage;
@@ -109,7 +110,7 @@ impl Coverage {
     /// The reason why an idle run is inconclusive.
     pub(crate) const IDLE: &str = "No handler ran, so the invariants were not tested.";
 
-    /// Adds that of other runs of the same protocol.
+    /// Merges in the coverage of other runs of the same protocol.
     pub fn add(&mut self, other: Coverage) {
         self.messages |= other.messages;
         self.timers |= other.timers;
@@ -174,7 +175,7 @@ impl Coverage {
         config.module().is_some() && self.witnessed >> invariant & 1 == 0
     }
 
-    /// The handlers that never ran, by the names that source code gives them, and the number of all.
+    /// The source-code names of the handlers that never ran, and the total number of handlers.
     fn idle_handlers(&self, descriptor: &Descriptor, config: &Config) -> (Vec<String>, usize) {
         let is_source = config.source().is_some();
         let (mut idle, mut count) = (Vec::new(), 0);
@@ -225,12 +226,13 @@ impl Coverage {
         (!names.is_empty()).then(|| Caveat::gap("no-facts", text()))
     }
 
-    /// What runs with this coverage say nothing about. `off` are the rules that were switched off in them.
+    /// The caveats about what runs with this coverage left untested. `off` holds the rules that were switched
+    /// off in those runs.
     pub fn caveats(&self, descriptor: &Descriptor, config: &Config, off: RuleSet) -> Vec<Caveat> {
         let mut caveats = config.source_caveats();
         caveats.extend(self.reached_limits().into_iter().map(|text| Caveat::gap(LIMIT, text)));
         caveats.extend(self.fact_caveat(descriptor, config));
-        // In the user's code, this is the sign that no election or replication has begun.
+        // If user code handled no message, timer or command, then no election or replication has begun.
         let is_local =
             config.user_code().is_some() && self.messages | self.timers | self.commands == 0;
         let (idle, count) = self.idle_handlers(descriptor, config);
@@ -276,7 +278,7 @@ impl Config {
         self.definition.as_ref().filter(|definition| definition.declarations.code.is_some())
     }
 
-    /// The runs of a text that lists its own steps, such as SQL.
+    /// If the source code lists its own steps, as an SQL script does, its run at each isolation level.
     pub fn scripted(&self) -> Option<&[crate::protocol::definition::ScriptedRun]> {
         self.definition.as_ref()?.declarations.scripted.as_deref()
     }
@@ -302,7 +304,7 @@ impl Config {
             && self.design().is_none_or(|design| design.sometimes.is_empty())
     }
 
-    /// What the invariants of one run leave unchecked.
+    /// The caveats about what checking the invariants of a single run leaves unchecked.
     #[cfg(target_arch = "wasm32")]
     pub fn single_run_caveats(&self) -> Vec<Caveat> {
         let mut caveats = self.source_caveats();
@@ -322,13 +324,14 @@ impl Config {
         caveats.find(|it| it.inconclusive || it.kind == "no-invariant").map(|it| it.text)
     }
 
-    /// The note for a failure of a task's source code, which the task's own assumptions may rule out.
+    /// A note that the `#:` directives of a course task were ignored. It accompanies a failure, since the
+    /// assumptions in those directives may rule that failure out.
     pub fn ignored_directives(&self) -> Option<Caveat> {
         let caveat = self.source_caveats().into_iter().find(|it| it.kind == "directives")?;
         Some(Caveat::note(caveat.kind, caveat.text))
     }
 
-    /// What no run of a protocol's source code can check; nothing for a built-in protocol.
+    /// The caveats about a protocol's source code that apply to every run; empty for a built-in protocol.
     pub fn source_caveats(&self) -> Vec<Caveat> {
         let Some(source) = self.source() else { return Vec::new() };
         let (declared, mut caveats) = (&source.declarations, Vec::new());

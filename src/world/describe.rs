@@ -1,4 +1,4 @@
-//! Actions and nodes in one line each, in the words of scenarios.
+//! One-line descriptions of actions and nodes, in the syntax of scenarios.
 
 use super::{World, kind_name};
 use crate::model::action::{ActionForm, ActionKind, Input, Inputs};
@@ -93,11 +93,11 @@ impl World {
         }
     }
 
-    /// A node in one line: role, period, log and what else matters.
+    /// Summarises a node in one line: its role, its term, ballot or view, its log, and other key facts.
     pub fn summary(&self, node: NodeId) -> String {
         let view = self.node_view(node);
         let mut line = format!("{node} {}", view.role);
-        // A protocol that somebody wrote may count no terms.
+        // A user-defined protocol may have no terms, ballots or views.
         if !self.descriptor().period.is_empty() {
             line.push_str(&format!(" {} {}", self.descriptor().period, view.period));
         }

@@ -1,4 +1,5 @@
-//! What a design declares of its cluster, and its choices, actions and properties in a world.
+//! Support for *designs*: user-defined protocols whose source code declares its own cluster, nondeterministic
+//! choices, actions or properties.
 
 use std::sync::Arc;
 
@@ -54,7 +55,8 @@ impl Config {
         self.code()?.program().constraint(self.design()?)
     }
 
-    /// Changes a setting. The number of nodes and the order of links follow, where they were as declared.
+    /// Changes a setting. If the number of nodes or the ordering of links still had the value that the source
+    /// code declares, it changes to the value declared for the new setting.
     pub fn change_setting(&mut self, index: usize, value: u32) {
         let declared = |config: &Config| config.design().map(|it| (it.nodes, it.is_ordered));
         let former = declared(self);
@@ -68,7 +70,8 @@ impl Config {
         }
     }
 
-    /// True if source code uses anything that only a design has.
+    /// True if the source code uses a feature for specifying designs, such as a declaration, a choice or an
+    /// action.
     pub fn is_design(&self) -> bool {
         self.design().is_some_and(|design| design.is_declared)
     }
@@ -77,7 +80,7 @@ impl Config {
         self.definition.as_ref()?.declarations.code.as_deref()
     }
 
-    /// True if source code defines the protocol, and this is true of it.
+    /// True if the protocol is user-defined and its declarations satisfy the predicate `is_so`.
     pub(crate) fn declares(&self, is_so: impl FnOnce(&Declarations) -> bool) -> bool {
         self.definition.as_ref().is_some_and(|definition| is_so(&definition.declarations))
     }
@@ -88,7 +91,8 @@ impl Config {
         roles.get(node.index()).or(roles.last()).map(|role| &**role)
     }
 
-    /// True if searches and sweeps may crash a node. One beyond the declared roles is like the last.
+    /// True if searches and sweeps may crash this node. Nodes beyond the declared roles are treated like the
+    /// last declared one.
     pub fn may_crash(&self, node: NodeId) -> bool {
         let Some(Design { may_crash: Some(nodes), roles, .. }) = self.design() else {
             return self.scripted().is_none();
@@ -101,7 +105,8 @@ impl Config {
         self.design().is_none_or(|design| !design.stays_down)
     }
 
-    /// The fairness of an event after the end of faults. Only an action's can be other than weak.
+    /// The fairness assumed for an event once faults have stopped. It is weak for all events except the
+    /// actions that source code defines, which may declare another.
     pub(crate) fn fairness(&self, event: &ActionKind) -> Fairness {
         match (event, self.design()) {
             (ActionKind::NodeAction { action, .. }, Some(design)) => {
@@ -116,7 +121,8 @@ impl Config {
         self.design()?.crash_loses_messages
     }
 
-    /// The status of a node as the messages to it meet it.
+    /// The status that decides what happens to messages for a node. With `crash_loses_messages` declared
+    /// false, a crashed node counts as paused, so its messages wait.
     pub(super) fn receiving(&self, status: Status) -> Status {
         let waits = status == Status::Down && self.crash_loses_messages() == Some(false);
         if waits { Status::Paused } else { status }
@@ -171,7 +177,7 @@ impl World {
         self.config.code().map_or_else(Vec::new, |code| code.ghost_fields(&self.variables))
     }
 
-    /// [`World::changed_parts_in`] the notation of the source code.
+    /// Calls [`World::changed_parts_in`] with the notation of the source code.
     pub fn changed_parts(
         &self,
         before: &World,
@@ -220,7 +226,8 @@ impl World {
         self.config.code()?.schedule(self.cluster(&members, &[], &[]))
     }
 
-    /// How much of a fault the protocol claims to tolerate at a node now.
+    /// The extent to which the protocol claims to tolerate this kind of fault at this node, in the current
+    /// state.
     pub(crate) fn tolerance(&self, fault: FaultKind, node: NodeId) -> Result<Tolerance, Phrase> {
         let (_meter, members) = (Meter::start(super::bounds::ACTION_WORK_MAX), self.members());
         let cluster = self.cluster(&members, &[], &[]);
@@ -256,7 +263,8 @@ impl World {
         actions
     }
 
-    /// Once finding out has taken the work of a whole action, all further actions count as possible.
+    /// True if the action has an effect for some outcome of its choices. `work` accumulates the cost of
+    /// trying them. Once it exceeds `ACTION_WORK_MAX`, any allowed action is assumed to have an effect.
     pub(crate) fn may_have_effect(&self, node: NodeId, kind: &ActionKind, work: &mut u64) -> bool {
         let mut next = self.check(kind).ok().map(|()| Vec::new());
         while let Some(outcomes) = next {
@@ -274,8 +282,8 @@ impl World {
         false
     }
 
-    /// The world as a search holds it. Choices take their first outcome, and the invariants that read
-    /// messages are left to the search, which keeps those apart.
+    /// Marks the world as belonging to a search. Choices then take their first outcome, and invariants that
+    /// read messages are left for the search to check, because it stores the messages separately.
     pub(crate) fn searched(mut self) -> Self {
         self.is_searched = true;
         self
@@ -294,15 +302,16 @@ impl World {
         }
     }
 
-    /// The outcomes that actions have set for the choices of the last one.
+    /// The outcomes of the last action's choices that were preset rather than drawn at random.
     pub(super) fn outcomes_taken(&self) -> Vec<(NodeId, u16)> {
         let set = self.choices().iter().filter(|choice| !choice.is_drawn);
         set.map(|choice| (choice.node, choice.outcome)).collect()
     }
 
-    /// Starts a cluster anew in which nothing has happened, with these outcomes for its choices.
+    /// Starts the cluster again from the beginning, with these outcomes for the choices that its nodes make
+    /// at the start. Nothing else may have happened in it yet.
     pub(crate) fn start_anew(&mut self, outcomes: &[(NodeId, u16)]) {
-        // It was made of this configuration before.
+        // This cannot fail, because the present world was made from the same configuration.
         let Ok(mut new) = World::unstarted(self.descriptor, self.machine, Arc::clone(&self.config))
         else {
             return;
@@ -338,7 +347,7 @@ impl World {
 
     pub(super) fn check_initial_choice(&self, node: NodeId) -> Result<(), Refusal> {
         self.known_status(node)?;
-        // Any other action would be a step without an outcome.
+        // The step count equals the number of preset outcomes only while no other action has happened.
         super::refusal::changes_something(
             self.step == self.outcomes_taken().len() as u64
                 && self.choices().iter().any(|choice| choice.node == node && choice.is_drawn),

@@ -1,4 +1,4 @@
-//! A copy of a world with another seed, from which another future follows.
+//! Copies a world with a different seed, to get another random continuation of the same run.
 
 use std::sync::Arc;
 

@@ -1,8 +1,8 @@
-//! Carries out what a node's handler asks for: timers are set, checkers look at the cluster, messages are
-//! put under way.
+//! Runs a node's handler and applies its effects in three stages: setting timers, checking invariants, and
+//! sending messages.
 //!
-//! The three are apart, since a search remembers what a node made of a message wherever it meets both
-//! again, and lets the checkers alone look anew ([`super::handled`]).
+//! The stages are separate because a search caches a handler's result for a node state and a message, and
+//! repeats only the invariant check when it meets both again (see `explored::reaction`).
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -47,8 +47,9 @@ impl World {
         self.scratch = effects;
     }
 
-    /// Starts the nodes of a new world. The checkers look once all run: a half-started cluster is no state
-    /// of the run, and an invariant such as “the coins add up” is false in it.
+    /// Starts the nodes of a new world. Invariants are checked only once all nodes run, because a
+    /// half-started cluster is not a state of the run, and would violate an invariant such as “the coins add
+    /// up”.
     pub(super) fn start_all(&mut self) {
         let mut started = Vec::new();
         for id in (0..self.config.nodes).map(NodeId) {
@@ -63,7 +64,7 @@ impl World {
         self.observe_messages();
     }
 
-    /// Starts a node from its disk. What it asked for beside timers is left in `effects`.
+    /// Starts a node from its disk and sets its timers. Its other effects are left in `effects`.
     pub(super) fn boot(&mut self, id: NodeId, effects: &mut Effects) {
         let (machine, disk) = (self.machine, self.power_on(id));
         self.run_handler(
@@ -151,7 +152,8 @@ impl World {
         std::mem::swap(&mut self.variables, &mut effects.variables);
     }
 
-    /// Sends what a node asked for, or withholds it. Its checkers have looked.
+    /// Sends a handler's messages and replies, or withholds those that must wait for the disk. Call it after
+    /// the invariants have been checked.
     pub(super) fn dispatch(&mut self, id: NodeId, effects: &mut Effects) {
         effects.executions.clear();
         let (from, rules) = (Endpoint::Node(id), self.rules_of(id));
@@ -166,7 +168,8 @@ impl World {
         }
     }
 
-    /// A write must be on the disk before anybody is told of what follows from it.
+    /// Sends a message, or withholds it if it `must_wait` and the sender's disk writes are held back. A write
+    /// must be durable before any message that depends on it is sent.
     fn send_or_withhold(
         &mut self,
         from: Endpoint,
@@ -193,7 +196,8 @@ impl World {
             TimerChange::Disarm(timer) => slot.timers.retain(|armed| armed.timer != timer),
             TimerChange::Arm { timer, min_ms, max_ms } => {
                 slot.timers.retain(|armed| armed.timer != timer);
-                // Keyed by node, timer and moment: no other draw depends on this one.
+                // The random draw is keyed by node, timer and time, so that it does not affect any other
+                // draw.
                 let key = [u64::from(id.0), u64::from(timer.0), self.now_ms];
                 let span_ms = draw_between(
                     self.config.seed,
@@ -223,7 +227,7 @@ impl World {
         self.next_timers.set(id, next);
     }
 
-    /// Puts a message under way: its delay and fate are drawn now, keyed by what it is and when.
+    /// Sends a message. Its delay, and whether it is lost, are drawn now, keyed by the message and the time.
     pub(super) fn send(&mut self, from: Endpoint, to: Endpoint, payload: Payload) {
         let conditions = self.link(from, to);
         let seed = self.config.seed;
@@ -275,7 +279,7 @@ impl World {
         }
     }
 
-    /// Lets the checkers look at the cluster after `touched` acted.
+    /// Checks the invariants after the node `touched` has taken a step.
     pub(super) fn observe(
         &mut self,
         touched: NodeId,
@@ -285,7 +289,8 @@ impl World {
         self.check_invariants(Some(touched), executions, replies);
     }
 
-    /// Checks the invariants that read messages, once an action has sent and taken all of its own.
+    /// Checks the invariants that read messages. Call it once an action has added and removed all its
+    /// messages.
     pub(super) fn observe_messages(&mut self) {
         if !self.is_searched && self.config.declares(|it| it.reads_messages) {
             self.check_invariants(None, &[], &[]);
@@ -305,7 +310,7 @@ impl World {
         let unexplained = known.fold(0, |bits, violation| bits | 1 << violation.invariant);
         let (step, at_ms, violations) = (self.step, self.now_ms, &mut self.violations);
         let mut report = |invariant: u8, why: Phrase| {
-            // The first reason is the one to explain; later ones follow from it.
+            // Keep only the first violation of each invariant, since later ones follow from it.
             if violations.iter().all(|violation| violation.invariant != invariant) {
                 violations.push(Violation { invariant, step, at_ms, why });
             }

@@ -1,4 +1,4 @@
-//! Facts that a world tells about itself to whoever draws it, chooses from it or checks it.
+//! Read-only queries on a world, for the code that draws it, picks its next action or checks it.
 
 use std::any::Any;
 
@@ -49,7 +49,7 @@ pub enum SetupError {
         /// The words that were expected.
         expected: Phrase,
     },
-    /// The protocol cannot run so, and why.
+    /// The protocol cannot run with this configuration, for the given reason.
     Refused(Phrase),
     /// The protocol's code has not been loaded yet.
     NotLoaded(&'static str),
@@ -69,7 +69,7 @@ impl Say for SetupError {
 
 stdx::printed_as_said!(SetupError);
 
-/// A message in flight, as far as drawing and choosing need to know.
+/// The facts about a message in flight that are needed to draw it or to pick the next action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MessageInfo {
     /// Its id.
@@ -98,7 +98,7 @@ pub struct TimerInfo {
     pub timer: TimerId,
     /// The whole time that it runs, in milliseconds of the node's clock.
     pub span_ms: u64,
-    /// When it is due, in true milliseconds; `None` where its clock stands still.
+    /// When the timer is due, in milliseconds of simulation time; `None` if the node's clock is stopped.
     pub due_ms: Option<u64>,
 }
 
@@ -111,7 +111,7 @@ pub struct ClientInfo {
     pub open: Option<(OperationId, Operation)>,
 }
 
-/// The context that a client hands back, or is given for that.
+/// The causal context of a request or a reply as a field of its label, if it has one.
 fn context_field(context: &Option<Text>) -> Option<Field> {
     context.as_ref().map(|context| Field::new("context", context))
 }
@@ -172,7 +172,7 @@ impl World {
         )
     }
 
-    /// The log that scenarios speak of, where a view may hold its end alone.
+    /// A summary of the node's entire log, for a scenario's expectations. A view may hold only the log's end.
     pub(crate) fn whole_log(&self, node: NodeId) -> Option<WholeLog> {
         self.machine.whole_log(self.disk_seen(node), self.nodes[node.index()].node())
     }
@@ -182,14 +182,16 @@ impl World {
         self.machine.fact(self.disk_seen(node), name)
     }
 
-    /// A node's view for a reader. Only that of a user-defined protocol differs.
+    /// The node's view with its values formatted for reading. It differs from `node_view` only for a
+    /// user-defined protocol.
     pub fn node_in_words(&self, node: NodeId) -> NodeView {
         let (mut view, state) = (self.node_view(node), self.nodes[node.index()].node());
         self.machine.put_in_words(&mut view, self.disk_seen(node), state, self.config.nodes);
         view
     }
 
-    /// The same for the fields of a message's label.
+    /// Formats the fields of a message's label for reading. This changes them only for a user-defined
+    /// protocol.
     pub fn put_fields_in_words(&self, id: MessageId, fields: &mut [Field]) {
         if let Some(Payload::Protocol(message)) = self.network.get(id).map(|it| &it.payload) {
             self.machine.put_fields_in_words(fields, message, self.config.nodes);
@@ -209,7 +211,7 @@ impl World {
         running.unwrap_or_else(|| slot.disk_now(self.machine))
     }
 
-    /// True if a node is one of those that come to hold the same value of a key.
+    /// True if the node is one of the replicas of `key`.
     pub fn keeps_copy(&self, node: NodeId, key: &str) -> bool {
         let owner = Owner { node, nodes: self.config.nodes, settings: &self.config.settings };
         let state = self.nodes[node.index()].node();
@@ -224,8 +226,8 @@ impl World {
         world.last.refused
     }
 
-    /// True if a fault or a repair would leave all as it is: a link that is cut already, a disk without
-    /// anything on it.
+    /// True if a fault or a repair would have no effect, such as cutting a link that is already cut, or
+    /// losing an empty disk.
     pub fn changes_nothing(&self, kind: &ActionKind) -> bool {
         match kind {
             ActionKind::SetClockRate { node, rate_permille } => (self.nodes.get(node.index()))
@@ -242,7 +244,8 @@ impl World {
         }
     }
 
-    /// The longest timer of the latest change of timers: the most and least milliseconds that it may run.
+    /// The longest timer armed by the last handler that changed any timer, as its maximum duration, its
+    /// minimum duration (both in milliseconds) and its id.
     pub fn longest_armed(&self) -> Option<(u32, u32, TimerId)> {
         self.scratch.longest_armed
     }
@@ -377,7 +380,7 @@ impl World {
         self.network.sent()
     }
 
-    /// The number of messages that found the network full.
+    /// The number of messages that were lost because the network was full.
     pub fn overflow(&self) -> u64 {
         self.network.overflow
     }
@@ -387,24 +390,24 @@ impl World {
         kind.command_call().is_some_and(|call| self.machine.overrules(call.command))
     }
 
-    /// The consistency that clients are promised while all rules hold.
+    /// The consistency model that the protocol guarantees to clients while all its rules are on.
     pub fn promises(&self) -> Model {
         let promised = self.config.definition.as_ref().and_then(Definition::promised);
         promised.unwrap_or_else(|| self.machine.promises(self.config.nodes, &self.config.settings))
     }
 
-    /// The liveness condition that is not true yet, but must be after all repairs, in words.
+    /// Describes a liveness condition that is still false, but must become true once all faults are repaired.
     pub fn awaited(&self) -> Option<Phrase> {
         let members = self.members();
         self.machine.awaited(ClusterState { unexplained: 0, ..self.cluster(&members, &[], &[]) })
     }
 
-    /// True if there is such a condition.
+    /// True if a liveness condition is still false; see `awaited`.
     pub(crate) fn is_awaiting(&self) -> bool {
         self.machine.awaited(self.cluster(&self.members(), &[], &[])).is_some()
     }
 
-    /// The arithmetic that safety rests on, with the numbers of this cluster.
+    /// The inequalities that the protocol's safety depends on, evaluated for this cluster.
     pub fn formulas(&self) -> Vec<Formula> {
         self.machine.formulas(self.config.nodes, &self.config.settings)
     }

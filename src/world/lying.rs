@@ -1,7 +1,8 @@
-//! Liars: nodes that have left their protocol and send what a person or a search chooses.
+//! Byzantine nodes ("liars"), which have stopped following the protocol and send whatever the user or a
+//! search chooses.
 //!
-//! The protocol lists the messages that a liar can make. A signature needs no cryptography then: a message
-//! with a forged one is not on the list.
+//! The protocol lists the messages that a Byzantine node can make. So signatures need no cryptography: a
+//! message with a forged signature is simply not on the list.
 
 use super::network::Payload;
 use super::{Config, Refusal, World};
@@ -10,7 +11,7 @@ use crate::model::operation::Text;
 use crate::protocol::Opaque;
 
 impl Config {
-    /// True if the protocol says which messages a liar can make.
+    /// True if the protocol defines which messages a Byzantine node can forge.
     pub fn has_lies(&self) -> bool {
         self.definition.as_ref().is_some_and(|definition| definition.has_lies)
     }
@@ -22,10 +23,10 @@ impl World {
         node.0 < self.config.nodes && self.machine.is_liar(self.disk_seen(node))
     }
 
-    /// The messages that a liar can make now, as a `lie` step writes them.
+    /// The messages that a Byzantine node can forge now, in the syntax of a `lie` step.
     ///
     /// # Errors
-    /// The node is honest, or the protocol's text fails to list them.
+    /// The node is honest, or the protocol's source code fails while listing them.
     pub fn lies(&self, liar: NodeId) -> Result<Vec<Text>, Refusal> {
         self.must_lie(liar)?;
         self.machine.lies(self.cluster(&self.members(), &[], &[]), liar).map_err(Refusal::NoSuchLie)

@@ -1,7 +1,7 @@
-//! Nodes and clients as checkers see them.
+//! Gives invariant checks access to a world's nodes and clients.
 //!
-//! A search remembers what checkers made of a node that acted, where they looked at no other one
-//! ([`ReadTracker`]): whatever the others are then, they would make the same of it.
+//! [`ReadTracker`] records whether a check read any node other than the one that took the step. If it did
+//! not, a search can cache the result, because it does not depend on the other nodes' states.
 
 use std::any::Any;
 use std::cell::Cell;
@@ -17,19 +17,20 @@ use crate::protocol::{Opaque, Reply, Request};
 #[derive(Clone, Copy)]
 pub(super) struct WorldMembers<'a> {
     pub nodes: &'a [Arc<NodeSlot>],
-    /// The nodes one step earlier; none if that makes no difference.
+    /// The nodes as they were before the last action; empty if no property needs them.
     pub before: &'a [Arc<NodeSlot>],
-    /// The messages that a search keeps apart from the world.
+    /// The messages in flight that a search stores separately from the world.
     pub messages: &'a [&'a Envelope],
     pub network: &'a Network,
     pub config: &'a Config,
     pub clients: &'a [Client],
     pub machine: &'static dyn Machine,
-    /// The node that acted, where it is not among the others as it is now.
+    /// The new state of the node that took the step, if `nodes` does not hold that state yet.
     pub tracker: Option<&'a ReadTracker<'a>>,
 }
 
-/// A node that acted. Records whether checkers read any other.
+/// Holds the new state of the node that took a step, and records whether an invariant check read any other
+/// node.
 pub(super) struct ReadTracker<'a> {
     acted: NodeId,
     slot: &'a NodeSlot,
@@ -37,7 +38,7 @@ pub(super) struct ReadTracker<'a> {
 }
 
 impl<'a> ReadTracker<'a> {
-    /// No node was read so far.
+    /// Starts tracking, with no other node read so far.
     pub fn new(acted: NodeId, slot: &'a NodeSlot) -> Self {
         ReadTracker { acted, slot, read_other_node: Cell::new(false) }
     }

@@ -93,37 +93,38 @@ pub struct LastAction {
     pub applied: RuleSet,
     /// The rules that would have decided something, had they not been switched off.
     pub missed: RuleSet,
-    /// The number of messages that found the network full.
+    /// The number of messages that were lost because the network was full.
     pub overflow: u64,
     /// Why a node did not carry out an operator's command, where it refused one.
     pub refused: Option<Phrase>,
 }
 
-/// A protocol's cluster with everything around it.
+/// The complete state of a simulation: a protocol's nodes, the network, the clients, the clock and the
+/// history.
 #[derive(Clone)]
 pub struct World {
     descriptor: &'static Descriptor,
     machine: &'static dyn Machine,
     config: Arc<Config>,
-    /// A bit for each site.
+    /// A bit mask of the sites that have failed.
     failed_sites: u32,
     now_ms: u64,
     step: u64,
-    /// Those that hold at some node at least.
+    /// The protocol rules that are on at one node or more.
     rules: RuleSet,
-    /// Those of them that do not hold at all nodes.
+    /// The protocol rules that are on at some nodes and off at others.
     rules_split: RuleSet,
-    /// Each is shared with forks until it changes.
+    /// The nodes. Copies of the world share each node until it changes (copy on write).
     nodes: Vec<Arc<NodeSlot>>,
     next_timers: NextTimers,
     clients: Arc<Vec<Client>>,
     next_session: u32,
     network: Network,
     history: History,
-    /// The freshest place in the agreed order that any client was told of.
+    /// The highest position in the agreed order that has been acknowledged to any client.
     acknowledged: u64,
     ghost: Opaque,
-    /// The hash of the ghost, made when first asked for after a change.
+    /// The hash of the ghost state, computed on first use after a change.
     ghost_hash: OnceLock<u64>,
     variables: GhostVariables,
     /// The nodes before the last action, if a property reads them.
@@ -137,7 +138,7 @@ pub struct World {
     coverage: Coverage,
     last: LastAction,
     scratch: Effects,
-    /// The number of messages that led to the action that is being carried out.
+    /// The length of the causal chain of messages that led to the current action.
     hops: u32,
     cost: cost::Cost,
 }
@@ -264,7 +265,7 @@ impl World {
         &self.config
     }
 
-    /// The operations from before the run, as far as the disks tell with which it began.
+    /// The operations from before the run, as inferred from the initial contents of the disks.
     pub fn past(&self) -> Past {
         let Config { nodes, disks, settings, .. } = self.config();
         if self.config.disks.is_empty() {
@@ -274,14 +275,14 @@ impl World {
         let of_node = |node: NodeId| {
             let text = disks.get(&node).map_or("", |text| text);
             let words: Vec<&str> = text.split_whitespace().collect();
-            // A world with a disk that its protocol cannot read was never made.
+            // Parsing cannot fail here, because the world could not have been created with an invalid disk.
             let disk = self.machine.parse_disk(&*empty, &words, *nodes).ok()?;
             self.machine.remembers(&*disk, &Owner { node, nodes: *nodes, settings })
         };
         Past::of((0..*nodes).map(NodeId).filter_map(of_node).collect())
     }
 
-    /// The true time, in milliseconds.
+    /// The global simulation time, in milliseconds.
     pub fn now_ms(&self) -> u64 {
         self.now_ms
     }
@@ -306,11 +307,12 @@ impl World {
         &self.last
     }
 
-    /// The state of the cluster as 64 bits, equal natively and in WebAssembly: nodes, messages as
-    /// a multiset, cuts, rules, clients' open operations and what the checkers remember. Left out
-    /// are clocks, message ids and due times, so that two orders of the same events that lead to
-    /// the same cluster are the same state; a protocol whose nodes remember moments sets them apart
-    /// again as soon as time passes.
+    /// A 64-bit hash of the cluster's state, identical in native builds and in WebAssembly. It covers the
+    /// nodes, the messages as a multiset, cut links, rules, clients' open operations and the ghost state.
+    ///
+    /// It omits clocks, message ids and due times, so that two orders of the same events that lead to the
+    /// same cluster give the same hash. If nodes store timestamps, those still distinguish the two once time
+    /// passes.
     pub fn cluster_fingerprint(&self) -> u64 {
         let nodes: Vec<u64> = self.nodes.iter().map(|slot| slot.hash(self.machine)).collect();
         let open: Vec<_> = self
@@ -356,7 +358,7 @@ impl World {
         hash_of(&(run, turns))
     }
 
-    /// Its nodes and clients for checkers.
+    /// The view of the nodes and clients that invariant checks read.
     fn members(&self) -> WorldMembers<'_> {
         let World { nodes, before, network, config, clients, machine, .. } = self;
         WorldMembers {
@@ -371,7 +373,8 @@ impl World {
         }
     }
 
-    /// The checkers' view after these executions and replies, for verdicts without reasons.
+    /// The cluster state that properties are evaluated on, after these executions and replies. It tells the
+    /// properties not to compute explanations.
     fn cluster<'a>(
         &'a self,
         members: &'a WorldMembers<'_>,

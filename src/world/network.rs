@@ -1,5 +1,5 @@
-//! Messages in flight. A network only holds them: when they arrive is the schedule's choice, and
-//! whether they do is anybody's.
+//! The messages in flight. The network only stores them: the schedule decides when they arrive, and whoever
+//! applies actions decides whether they do.
 
 use std::cmp::Reverse;
 use std::hash::{Hash, Hasher};
@@ -18,7 +18,8 @@ pub(crate) enum Payload {
     Protocol(Opaque),
     /// A client asks a node.
     Request(Request),
-    /// The same, of a client that asked another node first, where the protocol wants to know.
+    /// A request that the client first sent to another node. Used only for protocols that distinguish this
+    /// case.
     RepeatedRequest(Request),
     /// A node answers a client.
     Reply(Reply),
@@ -51,13 +52,13 @@ impl Payload {
 /// A message under way.
 #[derive(Clone, Debug)]
 pub(crate) struct Envelope {
-    /// Its number along the run.
+    /// The message's id. Ids count up during a run.
     pub id: MessageId,
     /// The sender.
     pub from: Endpoint,
     /// The receiver.
     pub to: Endpoint,
-    /// Its request.
+    /// The message's content.
     pub payload: Payload,
     /// When it was sent, in milliseconds.
     pub sent_ms: u64,
@@ -65,7 +66,8 @@ pub(crate) struct Envelope {
     pub due_ms: u64,
     /// The number of the action that sent it.
     pub sent_step: u64,
-    /// The number of messages that led to it, itself included, since somebody last acted unasked.
+    /// The length of the causal chain of messages that ends with this one. A chain starts at an action other
+    /// than a delivery, such as a timeout or a client's call.
     pub hops: u32,
     /// True if the network is going to lose it when it is due.
     pub lost: bool,
@@ -78,14 +80,14 @@ pub(crate) struct Envelope {
 /// The messages in flight and the cut links.
 #[derive(Clone, Debug)]
 pub(crate) struct Network {
-    /// By their ids, oldest first; shared, because forks hold them too.
+    /// The messages with their ids, oldest first. Copies of the world share them.
     in_flight: Vec<(MessageId, Arc<Envelope>)>,
     /// The messages by their due times, the latest first, so that the next one is at the end.
     due: Vec<Reverse<(u64, MessageId)>>,
     /// The number of messages under way to each node, and then to each client.
     waiting: Vec<u16>,
-    /// The endpoints that each node cannot reach. Rows for clients follow only as far as they are needed,
-    /// which keeps the fingerprints in stored links.
+    /// The endpoints that each node cannot reach. Rows for clients are appended only as far as needed, so
+    /// that the fingerprints in stored links stay valid.
     cuts: Arc<Vec<EndpointSet>>,
     next_id: u32,
     /// The sum of the scrambled hashes of all messages in flight: the same for every order.
@@ -113,7 +115,7 @@ impl Network {
         self.in_flight.iter().map(|(_, envelope)| &**envelope)
     }
 
-    /// The messages in flight, in the order in which they fall due, the oldest first.
+    /// The messages in flight, sorted by due time. Among those due at the same time, the oldest comes first.
     pub fn by_due(&self) -> impl Iterator<Item = &Envelope> {
         self.due.iter().rev().filter_map(|Reverse((_, id))| self.get(*id))
     }
@@ -174,7 +176,7 @@ impl Network {
         }
     }
 
-    /// Gives no message an id that another network has given.
+    /// Continues numbering messages from where `other` stopped, so that no id is reused.
     pub fn continue_ids(&mut self, other: &Network) {
         self.next_id = other.next_id;
     }
@@ -223,7 +225,7 @@ impl Network {
 
     /// The latest due time among the messages from one endpoint to another.
     pub fn last_due_ms(&self, from: Endpoint, to: Endpoint) -> Option<u64> {
-        // A message that does not fit needs no time, and a flood of them must not cost a search each.
+        // A message to a full receiver is lost and needs no due time. Skip the scan, so a flood stays cheap.
         if self.is_full(to) {
             return None;
         }
@@ -265,7 +267,7 @@ impl Network {
         &self.cuts
     }
 
-    /// True if the cuts are the very same in another network.
+    /// True if both networks share the same allocation of cut links (pointer equality).
     pub fn has_cuts_of(&self, other: &Network) -> bool {
         Arc::ptr_eq(&self.cuts, &other.cuts)
     }
@@ -285,7 +287,7 @@ impl Network {
         }
     }
 
-    /// The network as part of a state: which messages are under way, in no order, and the cuts.
+    /// A hash of the messages in flight, regardless of their order, and of the cut links.
     pub fn fingerprint(&self) -> u64 {
         self.multiset ^ hash_of(&*self.cuts)
     }

@@ -20,7 +20,7 @@ use stdx::stable_hash::StableHasher;
 pub enum Status {
     /// It runs.
     Up,
-    /// It stands still and will go on with its memory.
+    /// The node is paused, and keeps its memory for when it resumes.
     Paused,
     /// It crashed: only its disk is left.
     Down,
@@ -57,7 +57,7 @@ impl Clock {
         self.base_local_ms + passed * u64::from(self.rate_permille) / 1000
     }
 
-    /// The first true moment at which it shows `local_ms`; far away for a clock that stands still.
+    /// The earliest simulation time at which this clock shows `local_ms`; far in the future if it is stopped.
     pub fn true_ms(&self, local_ms: u64) -> u64 {
         let missing = local_ms.saturating_sub(self.base_local_ms);
         if missing == 0 {
@@ -84,7 +84,7 @@ impl Clock {
         })
     }
 
-    /// Local milliseconds per thousand true ones.
+    /// The local milliseconds that pass in 1000 ms of simulation time.
     pub fn rate_permille(&self) -> u32 {
         self.rate_permille
     }
@@ -115,15 +115,16 @@ pub struct NodeSlot {
     pub(crate) timers: Vec<ArmedTimer>,
     pub(crate) clock: Clock,
     pub(crate) boots: u32,
-    /// The rules that do not hold here, although another node keeps them.
+    /// The protocol rules that are off at this node, but on at some other node.
     pub(crate) rules_off: RuleSet,
-    /// No part of `hash`, which stored links contain; a search adds it to its states.
+    /// The events for which the node most recently drew random numbers. They are left out of `hash`, which
+    /// stored links contain, but a search includes them in its states.
     pub(crate) drawn: Drawn,
     /// The outcomes that are set for its next choices.
     pub(crate) outcomes: Vec<u16>,
-    /// The hash of what the properties of source code can see of it, made like `hash`.
+    /// The hash of the fields that user-defined properties can read, computed on first use after a change.
     pub(super) projection: OnceLock<u64>,
-    /// The hash of what belongs to the cluster's state, made when first asked for after a change.
+    /// The hash of the node's state, computed on first use after a change.
     hash: OnceLock<u64>,
 }
 
@@ -194,8 +195,8 @@ impl NodeSlot {
         self.projection = OnceLock::new();
     }
 
-    /// The node as part of a state. Which timers run counts, when they are due does not: two
-    /// orders of events that lead to the same cluster are the same state.
+    /// The hash of the node's state. It covers which timers run but not when they are due, so that two orders
+    /// of events that lead to the same cluster count as the same state.
     pub(crate) fn hash(&self, machine: &dyn Machine) -> u64 {
         *self.hash.get_or_init(|| {
             let timers: u64 = self.timers.iter().map(|armed| 1 << armed.timer.0).sum();
@@ -216,7 +217,8 @@ impl NodeSlot {
                 payload.hash(machine, &mut hasher);
             }
             timers.hash(&mut hasher);
-            // Nothing where all nodes keep the same rules, as in every run of before.
+            // Hash nothing if all nodes have the same rules, so that the fingerprints of older runs stay
+            // valid.
             if self.rules_off != RuleSet::default() {
                 self.rules_off.hash(&mut hasher);
             }

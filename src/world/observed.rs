@@ -1,4 +1,4 @@
-//! A world as figures see it.
+//! Gives a protocol's figures read access to a world.
 
 use std::any::Any;
 
@@ -16,7 +16,7 @@ impl World {
         self.machine.figure(recent)
     }
 
-    /// The mistakes in the source of the figure that show in the step that led here.
+    /// The errors that the figure's source code raises for the step that led to this world.
     pub fn figure_failures(&self, before: Option<&World>) -> Vec<(NodeId, Fault)> {
         let new =
             self.network.in_flight().filter(|it| before.is_none_or(|old| !old.is_in_flight(it.id)));

@@ -32,21 +32,21 @@ pub enum Refusal {
     ClientBusy(ClientId),
     /// The client waits for nothing.
     ClientIdle(ClientId),
-    /// A bound of the world is reached; which one and how large it is.
+    /// A limit of the simulator is reached. Holds the limit's description and its value.
     Bound(&'static str, u64),
     /// It would change nothing.
     NothingToDo,
-    /// The protocol does not say which messages a liar can make.
+    /// The protocol does not define which messages a Byzantine node can forge.
     NoLies,
-    /// The node must be a liar for this.
+    /// The node must be Byzantine for this.
     Honest(NodeId),
-    /// The liar cannot make that message; the reason names those that it can make.
+    /// The Byzantine node cannot forge that message. The text lists those that it can forge.
     NoSuchLie(Phrase),
     /// The client is in a site that has failed.
     SiteFailed,
     /// The SQL model has no crashes.
     NoCrashes,
-    /// A stream delivers each message once and in order.
+    /// The link is a stream, which delivers each message once and in order, and the action would break that.
     Stream,
 }
 

@@ -1,4 +1,5 @@
-//! Making everything whole: what demands progress afterwards, here and in the explorer, heals alike.
+//! Repairs all faults in a world. Every check that demands progress after faults, here and in the search,
+//! uses these same repairs.
 
 use crate::model::action::ActionKind;
 use crate::model::ids::NodeId;
@@ -7,7 +8,8 @@ use crate::world::{Config, Status, World};
 /// The time that a healed cluster has to answer every client, in milliseconds.
 pub const PROGRESS_MS: u32 = 10_000;
 
-/// The same for any protocol. A design gets more, so that its longest timeout may pass a few times.
+/// The time that a repaired cluster of this protocol has to answer every client, in milliseconds. A
+/// user-defined design gets more than `PROGRESS_MS`, so that its longest timeout can expire a few times.
 pub(crate) fn progress_ms(config: &Config) -> u64 {
     const MOST_MS: i64 = 100_000;
     let design = config.design().filter(|design| design.is_declared);

@@ -29,7 +29,8 @@ impl World {
             if index == start {
                 earlier = Some(world.clone());
             }
-            // A counter may grow as fast as the clock, so only marked numbers count as times.
+            // A counter may grow as fast as the clock, so mark clock readings to tell times from other
+            // numbers.
             world.mark_readings(code, action.at_ms);
             if world.apply(action).is_err() {
                 return false;

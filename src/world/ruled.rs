@@ -1,5 +1,5 @@
-//! The rules that hold at each node. In nearly every run all nodes keep the same ones; while a cluster is
-//! upgraded they do not.
+//! Tracks which protocol rules are on at each node. In nearly every run all nodes have the same rules, but
+//! they differ during a rolling upgrade.
 
 use std::sync::Arc;
 
@@ -7,18 +7,19 @@ use super::{NodeSlot, World};
 use crate::model::ids::{NodeId, RuleId, RuleSet};
 
 impl World {
-    /// The rules that hold now, at some node at least.
+    /// The protocol rules that are on at one node or more.
     pub fn rules(&self) -> RuleSet {
         self.rules
     }
 
-    /// The rules that a node keeps now.
+    /// The protocol rules that are on at this node.
     pub fn rules_of(&self, node: NodeId) -> RuleSet {
         kept(self.rules, &self.nodes[node.index()])
     }
 
-    /// The rules that are switched off everywhere. A state is told by these: a rule that a protocol gets
-    /// later is on in every run of before, and changes none of them.
+    /// The rules that are switched off at all nodes. Fingerprints hash these rather than the rules that are
+    /// on, so that a rule added to a protocol later is on in older runs and does not change their
+    /// fingerprints.
     pub(super) fn rules_off(&self) -> RuleSet {
         RuleSet(self.descriptor.all_rules().0 & !self.rules.0)
     }
@@ -31,8 +32,8 @@ impl World {
         if on { self.rules.insert(rule) } else { self.rules.remove(rule) }
     }
 
-    /// Switches a rule at one node. Equal states are held equally: a rule that no node keeps is off, and one
-    /// that all keep is split no longer.
+    /// Switches a rule on or off at one node. If all nodes then agree, the rule is stored as globally on or
+    /// off, so that equal states have the same representation.
     pub(super) fn set_rule_at(&mut self, node: NodeId, rule: RuleId, on: bool) {
         if self.rules_of(node).contains(rule) == on {
             return;
@@ -67,8 +68,9 @@ impl World {
         }
     }
 
-    /// True if something is so under the rules of each of these nodes: what a message may still do depends on
-    /// those of its receiver, and on those of whoever wrote what is in it.
+    /// True if `is_so` holds for the rule set of each of these nodes. This is needed because a message's
+    /// possible effects depend on the rules of its receiver, and on those of the nodes that produced its
+    /// content.
     pub(super) fn under_all_rules(
         &self,
         nodes: &[Arc<NodeSlot>],
@@ -81,7 +83,7 @@ impl World {
     }
 }
 
-/// The rules that a node keeps, of those that hold somewhere.
+/// The rules that are on at this node, given the `rules` that are on at one node or more.
 pub(super) fn kept(rules: RuleSet, slot: &NodeSlot) -> RuleSet {
     RuleSet(rules.0 & !slot.rules_off.0)
 }

@@ -1,6 +1,6 @@
-//! Schedules pick the next action: by time (every message and timer when it is due), or by chance.
+//! Schedules pick the next action: by time (every message and timer when it is due), or at random.
 //!
-//! By hand needs no schedule: a person applies actions.
+//! Manual mode needs no schedule, because the user applies the actions.
 
 use super::node::Status;
 use super::{Payload, World};
@@ -41,7 +41,7 @@ impl World {
             let kind = self.fate(envelope)?;
             Some(((envelope.due_ms, Turn::Message(envelope.id.0)), kind))
         });
-        // This runs before every action, so one is made only if it is the first so far.
+        // This runs before every action, so build a candidate action only if it is the earliest so far.
         let mut offer = |key, make: &dyn Fn() -> Option<ActionKind>| {
             if first.as_ref().is_none_or(|(other, _)| key < *other)
                 && let Some(kind) = make()
@@ -67,14 +67,14 @@ impl World {
         (due_ms <= super::bounds::CLOCK_MS_MAX).then(|| kind.at(due_ms.max(self.now_ms)))
     }
 
-    /// The operation that an idle client asks for by itself.
+    /// The call of an idle client's next workload operation, if there is one.
     fn generated(&self, id: ClientId) -> Option<ActionKind> {
         let conditions = self.config.workload?;
         let workload = WORKLOADS.get(usize::from(conditions.workload))?;
         let called = self.clients[id.index()].called;
         let operation = workload.operation_in(self, id, called);
         let kind = ActionKind::Invoke { client: id, node: None, operation };
-        // A full history takes no more.
+        // The check fails once the history has reached its limit of operations.
         self.check(&kind).is_ok().then_some(kind)
     }
 
@@ -89,8 +89,8 @@ impl World {
     }
 }
 
-/// One of the messages, timers and retries that may be next, by the seed and the number of the step.
-/// Messages are likelier than timers, so that rounds get a chance to end.
+/// Picks one of the possible deliveries, timeouts and retries at random, keyed by the seed and the step
+/// number. Messages are more likely than timers, so that protocol rounds get a chance to finish.
 fn random_action(world: &World) -> Option<Action> {
     let mut choices: Vec<(u64, ActionKind)> = Vec::new();
     for envelope in world.network.in_flight() {

@@ -29,7 +29,7 @@ impl World {
         }
     }
 
-    /// Gives the other nodes the states that a shared action has left on record.
+    /// Applies to the other nodes the new states that the last shared action has recorded for them.
     pub(super) fn write_others(&mut self) {
         for (id, state) in self.record.iter().flat_map(|record| &record.written) {
             let slot = Arc::make_mut(&mut self.nodes[id.index()]);

@@ -75,8 +75,8 @@ impl World {
             && self.sites().locate(endpoint).is_some_and(|site| self.has_failed(site))
     }
 
-    /// The ordinary actions that precede a site's `fail` or `recover`; none for any other action. Checkers,
-    /// figures and searches thus keep seeing one node or message change at a time.
+    /// The ordinary actions that are applied before a site's `fail` or `recover`; empty for any other action.
+    /// This way checkers, figures and searches still see only one node or message change at a time.
     pub(crate) fn prelude(&self, kind: &ActionKind) -> Vec<ActionKind> {
         let mut actions = Vec::new();
         let (site, fails) = match *kind {

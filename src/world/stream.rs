@@ -66,7 +66,8 @@ impl World {
         &self.broken_links
     }
 
-    /// Removes all traces of broken connections, which a search keeps by itself.
+    /// Forgets the broken connections and removes their severed messages, because a search tracks them
+    /// itself.
     pub(crate) fn forget_broken_links(&mut self) {
         self.broken_links = BrokenLinks::default();
         for message in self.severed_messages() {

@@ -2,18 +2,19 @@
 
 use crate::model::ids::{NodeId, TimerId};
 
-/// When a node's next timer is due, in true milliseconds, and which it is.
+/// A node's next timer: its due time in milliseconds of simulation time, the node, and the timer's id.
 type Due = (u64, NodeId, TimerId);
 
-/// The next timer of every node as the leaves of a tree in which each inner place holds the earlier
-/// one of the two below it. A change costs as many steps as the tree has levels, a copy is one block.
+/// A tournament tree over the next timer of every node: the leaves are the nodes, and each inner entry holds
+/// the earlier of its two children. An update takes one step per level, and a clone copies a single array.
 #[derive(Clone, Debug)]
 pub(super) struct NextTimers {
-    /// Place one is the root, below place `p` are `2 p` and `2 p + 1`; the second half are the nodes.
+    /// The tree as an array. The root is at index 1, the children of `p` are at `2 p` and `2 p + 1`, and the
+    /// second half holds the leaves.
     places: Vec<Due>,
 }
 
-/// For a node of which no timer runs. It sorts after every timer.
+/// The entry of a node without a running timer. It sorts after every real timer.
 const NEVER: Due = (u64::MAX, NodeId(u16::MAX), TimerId(u8::MAX));
 
 impl NextTimers {
@@ -36,7 +37,7 @@ impl NextTimers {
         }
     }
 
-    /// The timer that is due first; of those due at once that of the first node.
+    /// The timer that is due first. Ties go to the node with the lowest id.
     pub fn first(&self) -> Option<Due> {
         Some(self.places[1]).filter(|due| *due != NEVER)
     }

@@ -1,4 +1,5 @@
-//! Traces of source code. A step is traced by applying it to a copy of its world, so no run records any.
+//! Execution traces of user-defined source code. A step is traced on demand, by applying it to a copy of its
+//! world, so ordinary runs record no traces.
 
 use std::sync::{Arc, Mutex};
 
@@ -78,7 +79,7 @@ impl TracedWorld {
 }
 
 impl Tracing {
-    /// `None` for a protocol without source code.
+    /// Creates a tracer for the world's protocol; `None` for a protocol without source code.
     pub fn of(world: &World) -> Option<Self> {
         let definition = world.config.definition.as_ref()?;
         let code = definition.declarations.code.clone()?;
@@ -89,7 +90,7 @@ impl Tracing {
         self.code.program()
     }
 
-    /// For `has_values`, see [`Tracer::step`].
+    /// Returns a copy of `world` whose handlers are traced. For `has_values`, see [`Tracer::step`].
     pub fn attach(&self, world: &World, has_values: bool) -> TracedWorld {
         let (traces, inputs) = Default::default();
         let recording = Arc::new(Recording { tracing: self.clone(), has_values, traces, inputs });

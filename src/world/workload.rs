@@ -1,8 +1,8 @@
-//! Workloads that people know, generated from the seed: what clients ask for when nobody tells them.
+//! Well-known workloads, generated from the seed: the operations that clients call automatically.
 //!
-//! A workload is a list of operations without end for each client, a function of the seed, the
-//! client and how many operations it has called. Every written value is another, so that a read
-//! tells which write it saw. A protocol can carry a workload when it offers all its operations.
+//! A workload is an endless sequence of operations for each client, a function of the seed, the client and
+//! how many operations it has called. Every written value is unique, so that a read identifies the write that
+//! it saw. A protocol can run a workload if it supports all the workload's operations.
 
 use crate::model::ids::ClientId;
 use crate::model::operation::{
@@ -13,7 +13,7 @@ use crate::protocol::Descriptor;
 use crate::world::{Config, World};
 use stdx::stable_hash::{Purpose, draw};
 
-/// The default range of a client's rest between two operations, in milliseconds.
+/// The default range of the pause between two operations of a client, in milliseconds.
 pub const REST_MS: (u32, u32) = (100, 300);
 
 /// A way in which clients use a system.
@@ -74,13 +74,13 @@ pub const WORKLOADS: &[Workload] = &[
     },
 ];
 
-/// The place and the workload of that name.
+/// The index and the workload with this name.
 pub fn find(id: &str) -> Option<(u8, &'static Workload)> {
     let place = WORKLOADS.iter().position(|workload| workload.id == id)?;
     Some((place as u8, &WORKLOADS[place]))
 }
 
-/// The workloads that a protocol can carry.
+/// The workloads whose operations the protocol supports.
 pub fn carried(descriptor: &Descriptor) -> impl Iterator<Item = &'static Workload> {
     WORKLOADS.iter().filter(|workload| workload.is_carried_by(descriptor))
 }
@@ -117,7 +117,7 @@ struct Turn {
 }
 
 impl Turn {
-    /// A number below `bound`; `what` tells the draws of one turn apart.
+    /// Draws a random number below `bound`. `what` distinguishes several draws for the same operation.
     fn below(&self, what: u64, bound: u64) -> u64 {
         let turn = u64::from(self.client.0) << 32 | u64::from(self.count);
         draw(self.seed, Purpose::Workload, [turn, what, 1]) % bound.max(1)
@@ -137,8 +137,8 @@ impl Turn {
         Text::from(keys[self.below(1, keys.len() as u64) as usize])
     }
 
-    /// The account of a client. Its first letter is the client's: where accounts are placed by it, they
-    /// spread.
+    /// The name of a client's account. It begins with the client's letter, so that protocols which shard
+    /// accounts by their first letter spread them over the nodes.
     fn account(&self, client: u64) -> Text {
         let letter = ClientId(client as u8).to_string().to_ascii_lowercase();
         Text::from(format!("{letter}-account"))
@@ -184,8 +184,8 @@ fn bank(turn: &Turn) -> Operation {
     }
 }
 
-/// A text that grows is closed after so many operations of a client, and the next one begun, as logs are:
-/// what a store keeps of one key is bounded.
+/// The key for a value that keeps growing. After every `operations` operations of a client a new key is
+/// started, as in log rotation, because a store limits the size of one key's value.
 fn volume(turn: &Turn, name: &str, operations: u32) -> Text {
     match turn.count / operations {
         0 => Text::from(name),

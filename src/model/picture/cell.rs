@@ -1,13 +1,14 @@
-//! The smallest piece of a lane or of the figure of versions, and the states that all parts share.
+//! `Cell`, the smallest element of a space-time diagram or of a figure of row versions, and the drawing
+//! states that all parts of a picture share.
 
 use serde::Serialize;
 use stdx::Phrase;
 
-/// An entry, row, step or member.
+/// A piece of text with a colour and a state, which shows a log entry, a table row, a step or a member.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Cell {
-    /// Its first index, or the node that it is.
+    /// The first index that the cell covers, or the node that it represents.
     pub at: u64,
     /// Its last index.
     pub to: u64,
@@ -15,13 +16,13 @@ pub struct Cell {
     pub text: Phrase,
     /// A remark beside or below the text. An entry without one shows its period.
     pub note: Phrase,
-    /// The period whose colour it has; zero for none.
+    /// The epoch (term, ballot or view) that determines the colour; zero for none.
     pub colour: u64,
     /// Its state.
     pub state: CellState,
 }
 
-/// States look alike in all parts.
+/// The state of an element, which is drawn the same way in all parts of a picture.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]

@@ -1,8 +1,8 @@
-//! The typed figure of a cluster at one step: meaning without pixels. A `colour` is the number of a period,
-//! or zero for none.
+//! Describes what the figure of a cluster shows at one step, without any layout. A `colour` is the number of
+//! an epoch (term, ballot or view), or zero for none. A *tile* is the card that represents a node.
 //!
 //! A protocol describes a [`Picture`]. The session completes it for the page with ids, shorter texts,
-//! callouts and the defaults of tiles. Fields that are not serialised are read by that completion.
+//! callouts and default tiles. Fields that are not serialised are inputs to that completion.
 
 /// Derives what all types of a picture need.
 macro_rules! picture_types {
@@ -31,7 +31,7 @@ use stdx::{Phrase, Say};
 /// The most nodes that get tiles. The figure of a larger cluster is its summary alone.
 pub const TILED_NODES_MAX: u16 = 9;
 
-/// Typed characters that no request can hold, each with the one that stands for it.
+/// Characters that the user can type but a request cannot contain, each with its substitute.
 pub const STAND_INS: [(char, char); 2] = [(' ', '␣'), ('#', '＃')];
 
 /// The placement of a figure's tiles.
@@ -59,7 +59,8 @@ pub enum Arrangement {
 picture_types! {
     /// The figure of a cluster at one step.
     pub struct Picture {
-        /// The page sets `sites` and `sessions` once it has loaded their figures.
+        /// How the tiles are placed. The page overrides this with `sites` or `sessions` once it has loaded
+        /// the code for those figures.
         #[cfg_attr(feature = "typescript", ts(type = "Arrangement | \"sites\" | \"sessions\""))]
         pub arrangement: Arrangement,
         /// The names of the tiers, from the top; a name may be empty.
@@ -73,15 +74,15 @@ picture_types! {
         pub tiles: Vec<Tile>,
         /// The parts that belong to no single tile.
         pub parts: Vec<Part>,
-        /// By kind of message; kinds beyond the end have the default style.
+        /// The style of each kind of message, indexed by kind. Kinds beyond the end have the default style.
         pub kinds: Vec<KindStyle>,
-        /// The most important trace comes first.
+        /// Arrows other than messages in flight, the most important first.
         pub traces: Vec<Trace>,
         /// The messages in flight that differ from the default style.
         pub messages: Vec<MessageStyle>,
         #[serde(skip)]
         pub link_labels: Vec<LinkLabel>,
-        /// By client; clients beyond the end have the defaults.
+        /// What the figure adds to each client, indexed by client. Clients beyond the end have the defaults.
         pub clients: Vec<Client>,
         /// The callouts of the present note that still hold, in both languages.
         pub callouts: Vec<Callout>,
@@ -101,7 +102,8 @@ picture_types! {
         pub has_table: bool,
         /// True if the scenario itself declares that table.
         pub is_table: bool,
-        /// True if the run was derived from the table's scenario, as a cell's run is.
+        /// True if the run was derived from the scenario that declares a table of designs, such as the run
+        /// behind one cell of that table.
         pub is_cell: bool,
         /// The cut links from and to clients.
         pub client_cuts: Vec<Link>,
@@ -111,7 +113,8 @@ picture_types! {
         pub is_design: bool,
         /// True if the source has declarations, by which it can be checked without options.
         pub is_declared: bool,
-        /// For each command of a source: `action`, `plain` if it takes no argument, or else `about`.
+        /// The kind of each command that the protocol's source code defines: `action` for a node's own
+        /// action, `plain` for a command without an argument, or else `about`.
         pub(crate) commands: Vec<&'static str>,
     }
 
@@ -136,7 +139,8 @@ picture_types! {
     pub struct Tile {
         pub id: String,
         pub node: u16,
-        /// In a line, tier 0 stands apart. Lanes are ordered by tier.
+        /// The tier that the tile belongs to. The `Line` arrangement draws tier 0 apart from the line, and
+        /// `Lanes` sorts the lanes by tier.
         pub tier: u16,
         /// The protocol's text below the name; `None` for the node's activity.
         #[serde(skip)]
@@ -148,10 +152,10 @@ picture_types! {
         pub chip: Chip,
         /// The colour of the node's lane, and the key to the colours of its entries or arcs.
         pub colour: u64,
-        /// Overrides the shape of the node's role in deciding `is_leader`.
+        /// If set, decides `is_leader`, which otherwise follows from the `Shape` of the node's role.
         #[serde(skip)]
         pub leads: Option<bool>,
-        /// False for a crashed node.
+        /// True if the node is drawn as a leader. Always false for a crashed node.
         pub is_leader: bool,
         pub is_candidate: bool,
         /// True for a row whose node talks to all others.
@@ -163,7 +167,8 @@ picture_types! {
         pub is_byzantine: bool,
         /// The text in which the user can type now.
         pub editor: Option<String>,
-        /// From the top. Their kinds and capacities stay the same through a run, so that nodes do not move.
+        /// The contents of the tile, from top to bottom. Their kinds and capacities stay the same through a
+        /// run, so that nodes do not move.
         pub parts: Vec<Part>,
     }
 
@@ -184,9 +189,9 @@ picture_types! {
         /// Chooses the tile of a sender that stands in several tiers.
         pub sender_tier: Option<u16>,
         pub receiver_tier: Option<u16>,
-        /// The number of the step on the track that such a message belongs to.
+        /// The number of the protocol step, in the picture's `Track`, that messages of this kind belong to.
         pub step: Option<u16>,
-        /// True if such messages are beside the point at this step.
+        /// True if messages of this kind are of no interest at this step.
         pub is_background: bool,
     }
 
@@ -199,20 +204,22 @@ picture_types! {
         pub text: Phrase,
         pub shorter: Vec<Phrase>,
         pub is_muted: bool,
-        /// Between two rows: the index of the one entry that the message is about, which both logs have.
+        /// In the `Rows` arrangement, the index of the single log entry that the message refers to, which
+        /// both logs have.
         pub entry: Option<u64>,
     }
 
-    /// An arrow between two endpoints that is no message in flight.
+    /// An arrow between two endpoints that shows something other than a message in flight, such as a
+    /// delivered or lost message.
     pub struct Trace {
         pub from: u16,
         pub to: u16,
         pub kind: TraceKind,
         pub message_kind: Option<u8>,
         pub label: Label,
-        /// The number of a step on the track, which stands before the label.
+        /// The number of a protocol step in the picture's `Track`, shown before the label.
         pub step: Option<u16>,
-        /// Between two rows: the index of the one entry that the message was about.
+        /// In the `Rows` arrangement, the index of the single log entry that the message referred to.
         pub entry: Option<u64>,
     }
 
@@ -233,9 +240,9 @@ picture_types! {
     pub struct Client {
         /// Alternatives for the latest operation; empty for the default text.
         pub request: Vec<String>,
-        /// That the client is blocked, or the fault of its last answer.
+        /// A warning that the client is blocked, or about what was wrong with its last reply.
         pub warning: Phrase,
-        /// True if the client is beside the point at this step.
+        /// True if the client is of no interest at this step.
         pub is_bystander: bool,
         /// An answer of several values in two lines; empty for other answers.
         pub answer_lines: Vec<String>,
@@ -326,7 +333,7 @@ impl Tile {
         Tile { node: node.0, parts, chip: Chip::Period { period: 0 }, ..Tile::default() }
     }
 
-    /// Gives the tile a chip, and the chip's colour.
+    /// Sets the label in the tile's corner, and gives both the label and the tile this colour.
     pub fn set_chip(&mut self, text: Phrase, colour: u64) {
         (self.chip, self.colour) = (Chip::Text { texts: vec![text], colour }, colour);
     }

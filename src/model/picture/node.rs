@@ -15,11 +15,11 @@ const DEFAULT_ENTRIES_MAX: usize = 14;
 pub struct NodePicture {
     /// The text below the node's name on its tile, such as `participant`.
     pub(crate) status: Phrase,
-    /// A summary that needs no tile, such as `voted yes on T1`, for large clusters and for Why. Empty for a
-    /// crashed node.
+    /// A summary that makes sense without a tile, such as `voted yes on T1`. It is used for large clusters
+    /// and in the explanations of the "Why" feature. Empty for a crashed node.
     pub activity: Phrase,
     pub tally: Tally,
-    /// The end of the log.
+    /// The last entries of the node's log.
     pub(crate) entries: Vec<Entry>,
     pub(crate) log_length: u64,
     /// The node's data, in a protocol without a log.
@@ -29,7 +29,7 @@ pub struct NodePicture {
 /// One version of a key at one node.
 #[derive(Default)]
 pub(crate) struct StoredValue {
-    /// Siblings share an index.
+    /// The value's index. Siblings (concurrent versions of one key) have the same index.
     pub index: u64,
     /// Empty for a value without a name.
     pub key: String,

@@ -6,7 +6,7 @@ use super::{CellState, Link};
 use crate::model::text;
 
 picture_types! {
-    /// One timer of each node, side by side.
+    /// A panel that compares one timer of each node, side by side.
     pub struct Race {
         pub id: String,
         pub name: Phrase,
@@ -17,7 +17,7 @@ picture_types! {
         pub marks: Vec<TimerMark>,
     }
 
-    /// A timer that does not run has both times at zero.
+    /// One node's timer in a `Race`. Both times are zero if the timer is not running.
     pub struct Timer {
         pub armed_ms: u64,
         pub due_ms: u64,
@@ -46,14 +46,14 @@ picture_types! {
     pub struct Edge {
         pub from: u16,
         pub to: u16,
-        /// Counted from 1. The level is also the colour.
+        /// The edge's level in the tree, counted from 1. It also determines the colour.
         pub level: u64,
     }
 
-    /// A hash ring. Ticks and keys have the colour of their owner.
+    /// A hash ring. Its positions (`ticks`) and keys have the colour of the node that owns them.
     pub struct Ring {
         pub id: String,
-        /// Counts the keys that move; empty if no tick has changed its owner.
+        /// A title that states how many keys move; empty if no position on the ring has changed its owner.
         pub title: Phrase,
         pub note: Phrase,
         pub ticks: Vec<Tick>,
@@ -64,7 +64,7 @@ picture_types! {
     pub struct Tick {
         pub text: String,
         pub colour: u64,
-        /// Set if the last change of members gave the tick another owner.
+        /// The previous owner of this ring position, if the last membership change reassigned it.
         pub former: Option<FormerOwner>,
     }
 
@@ -79,7 +79,7 @@ picture_types! {
         pub colour: u64,
     }
 
-    /// A key lies just before its tick.
+    /// A key on the hash ring. It lies just before the position `tick`.
     pub struct Key {
         pub text: Phrase,
         pub tick: u64,
@@ -105,7 +105,7 @@ picture_types! {
         pub colour: u64,
     }
 
-    /// A row for each node with its beliefs about all nodes, above the truth.
+    /// A table with a row for each node's beliefs about all nodes, and a final row with the actual state.
     pub struct Matrix {
         pub id: String,
         /// The protocol's word for the number in a belief.

@@ -63,7 +63,7 @@ picture_types! {
         pub version: String,
         pub text: Phrase,
         pub note: Phrase,
-        /// The number of a step on the track, which stands before the note.
+        /// The number of a protocol step in the picture's `Track`, shown before the note.
         pub step: Option<u16>,
         /// The longest alternative comes first.
         pub shorter: Vec<ShortRow>,
@@ -93,13 +93,15 @@ picture_types! {
         pub summary: Phrase,
         /// A heading shows the index minus this offset.
         pub offset: u64,
-        /// True if the colours of entries are periods, which an entry without a note names.
+        /// True if the entries' colours stand for epochs (terms, ballots or views). An entry without a note
+        /// then shows its epoch.
         pub shows_periods: bool,
-        /// An entry that is gone may share its index with the entry that replaced it.
+        /// The entries. An overwritten entry (state `Gone`) may share its index with the entry that replaced
+        /// it.
         pub entries: Vec<Entry>,
     }
 
-    /// The entry at one index, or a fold of the indexes from `first` to `last`.
+    /// The log entry at one index, or a collapsed range of entries from `first` to `last`.
     pub struct Entry {
         pub id: String,
         pub first: u64,
@@ -112,7 +114,7 @@ picture_types! {
         pub note: Phrase,
         /// The parts of the note.
         pub note_lines: Vec<Phrase>,
-        /// True for a fold that cannot be opened, such as a snapshot.
+        /// True for a collapsed range that cannot be expanded, such as a snapshot.
         pub is_sealed: bool,
         /// True for an entry without a value, of which only the period matters.
         pub is_no_op: bool,
@@ -120,25 +122,25 @@ picture_types! {
         pub state: CellState,
     }
 
-    /// The answers that a node has counted.
+    /// The votes or acknowledgements that a node has collected.
     pub struct Tally {
         pub id: String,
-        /// Empty for a tally that is only counted in the header of its card.
+        /// The tally's label. Empty if only its count is shown, in the header of the node's tile.
         #[serde(serialize_with = "text::name")]
         pub name: Phrase,
-        /// Zero while nothing is counted.
+        /// The number of slots drawn for answers; zero while the node collects none.
         pub slots: u32,
         pub count: u32,
         /// The count that the node waits for; zero if the node does not wait.
         #[serde(skip)]
         pub needed: u32,
-        /// Empty if only the count is known.
+        /// The nodes that have answered; empty if only their number is known.
         pub voters: Vec<u16>,
         pub is_reached: bool,
         /// True if the answers are enough even with empty slots.
         #[serde(skip)]
         pub is_won: bool,
-        /// The label of a trace from each voter; empty for no traces.
+        /// The label of the arrow drawn from each voter; empty to draw no arrows.
         #[serde(skip)]
         pub answer: &'static str,
         pub colour: u64,
@@ -172,7 +174,7 @@ picture_types! {
     /// A set of nodes, such as a quorum.
     pub struct Group {
         pub id: String,
-        /// Between rows the name may be empty, for a band without a label.
+        /// The group's label. In the `Rows` arrangement it may be empty, which draws an unlabelled band.
         pub name: Phrase,
         pub note: Phrase,
         /// The indexes of the tiles of `nodes`.
@@ -181,7 +183,7 @@ picture_types! {
         /// Chooses the tile of a node that stands in several tiers.
         #[serde(skip)]
         pub tier: u16,
-        /// Between rows, the index that the group encloses; none for whole rows.
+        /// In the `Rows` arrangement, the log index that the group encloses; `None` to enclose whole rows.
         pub index: Option<u64>,
         pub colour: u64,
         pub is_bad: bool,
@@ -196,7 +198,7 @@ picture_types! {
         pub text: String,
     }
 
-    /// The headings of log columns that are each decided by themselves, from index 1.
+    /// The column headings of a log in which each index is decided independently, starting at index 1.
     pub struct Headings {
         pub id: String,
         pub name: Phrase,
@@ -244,7 +246,7 @@ picture_types! {
         pub members: Vec<Member>,
     }
 
-    /// A node in a line. The ends of the line have texts.
+    /// A node in the `Line` arrangement. The nodes at both ends have a label in `text`.
     pub struct Member {
         pub node: u16,
         pub text: Phrase,
@@ -272,7 +274,7 @@ impl Entry {
         Entry { is_no_op: true, ..entry }
     }
 
-    /// With the value that a narrow cell shows in place of the text.
+    /// Sets the value that a narrow cell shows in place of the entry's full text.
     pub fn with_value(mut self, value: Option<&str>) -> Self {
         if let Some(value) = value {
             self.shorter = vec![self.text.excerpt(value)];
@@ -280,7 +282,7 @@ impl Entry {
         self
     }
 
-    /// The fold of all entries up to an index, which are not known one by one.
+    /// A collapsed range for all entries up to the index `last`, which are not known individually.
     pub fn sealed(last: u64, text: &str) -> Self {
         Entry { first: 1, last, text: text.into(), is_sealed: last > 1, ..Entry::default() }
     }

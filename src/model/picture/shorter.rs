@@ -4,7 +4,7 @@
 use super::{Entry, Row, ShortRow};
 use stdx::{Phrase, Say};
 
-/// A name of this many letters is still recognised by its beginning.
+/// The minimum number of letters of a name that may be abbreviated to its first few letters.
 const LONG_NAME: usize = 7;
 
 /// The parts of a text such as `ballot 1 · promised 2`.
@@ -17,8 +17,8 @@ fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// Finds the value of an entry that is given as plain text: the last piece, and within that piece the text
-/// behind an operation's sign.
+/// Derives the shorter forms of a log entry that is given as plain text: the part after the last `·`, and
+/// within that part the value after an operator such as `=`.
 pub fn parse_entry(entry: &mut Entry) {
     let Some(last) = pieces(entry.text.as_str()).pop() else { return };
     entry.number = entry.text.as_str().parse().ok();
@@ -46,7 +46,7 @@ pub fn parse_row(row: &mut Row) {
     }
 }
 
-/// Adds the shorter alternatives of a row. A name never loses its value.
+/// Adds the shorter alternatives of a table row. None of them shows a name without its value.
 pub fn shorten_row(row: &mut Row) {
     let (text, note) = (row.text.as_str(), row.note.as_str());
     if note.is_empty() {

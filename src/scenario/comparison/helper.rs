@@ -1,5 +1,5 @@
-//! A helper is a node that serves the replicas without being one, such as a controller or a view service. The
-//! models have at most one, and it is their n1.
+//! A helper is a node that serves the replicas without being one, such as a controller or a view service. A
+//! protocol has at most one helper, which is always node n1.
 
 use super::text::word_and_rest;
 use crate::model::ids::{Endpoint, EndpointSet, NodeId};
@@ -18,8 +18,8 @@ pub fn helpers_of(world: &World) -> u16 {
     u16::from(is_helper && world.config().nodes > 1)
 }
 
-/// A side's scenario with its helper before the cluster's nodes, and in the site of this index. `None` if the
-/// side has no helper.
+/// Builds the scenario of one side of a comparison with a helper node inserted as n1, before the cluster's
+/// nodes, and located in the site with index `site`. `None` if the side's protocol has no helper.
 pub fn with_helper(cluster: &str, side: &str, site: usize) -> Option<Scenario> {
     let (protocol, own) = side.split_once('\n').unwrap_or((side, ""));
     let (mut source, mut sites) = (format!("{protocol}\n"), 0..);
@@ -37,8 +37,8 @@ pub fn with_helper(cluster: &str, side: &str, site: usize) -> Option<Scenario> {
     (helpers_of(&header.entry().world(header.config.clone()).ok()?) > 0).then_some(header)
 }
 
-/// Gives a result of [`with_helper`] the nodes and sites of the comparison. It only describes the side, and
-/// may not run.
+/// Removes the helper from the node count and sites of a scenario made by [`with_helper`], so that they match
+/// the comparison's. The result only describes the side, and may not be runnable.
 pub(super) fn without_helper(mut header: Scenario) -> Scenario {
     let mut sites = header.config.sites.clone();
     for site in &mut sites.0 {
@@ -49,13 +49,13 @@ pub(super) fn without_helper(mut header: Scenario) -> Scenario {
     header
 }
 
-/// Adds to the number of each node of a set, and keeps its clients.
+/// Shifts the id of each node in the set by `by`. Clients stay unchanged.
 pub fn moved(set: EndpointSet, by: i16) -> EndpointSet {
     let nodes = set.nodes().iter().filter_map(|node| node.0.checked_add_signed(by).map(NodeId));
     set.without(set.nodes().into()).union(nodes.map(Endpoint::Node).collect())
 }
 
-/// Adds to the number of each node that a line names.
+/// Shifts the number of each node name in the line, such as `n2`, by `by`.
 pub fn renumbered(line: &str, by: i32) -> String {
     let is_gap = |it: char| !it.is_alphanumeric() && it != '_';
     let mut text = String::new();

@@ -35,12 +35,12 @@ pub use faults::Reach;
 pub use helper::{helpers_of, moved, renumbered, with_helper};
 pub use text::{headers, is_shared, number, unreadable, word_and_rest};
 
-/// The longest figure, and the longest warm-up.
+/// The maximum duration of a comparison's figure, and of its warm-up.
 pub const LENGTH_MS_MAX: u64 = 60_000;
 pub const CALLS_MAX: usize = 200;
 pub const FAULTS_MAX: usize = 50;
 
-/// The built-in comparisons, by the names in stored addresses. The page opens with the first.
+/// The built-in comparisons, each with the name that stored URLs use for it. The page opens with the first.
 pub const QUESTIONS: [(&str, &str); 9] = [
     ("quorums", include_str!("questions/quorums.txt")),
     ("consensus", include_str!("questions/consensus.txt")),
@@ -59,9 +59,10 @@ pub struct Comparison {
     pub cluster: String,
     /// Each side's own lines: its protocol, then its settings, rules, disks and source.
     pub sides: [String; 2],
-    /// The scenarios that these lines make.
+    /// Each side's scenario, parsed from `cluster` and that side's own lines.
     pub headers: [Scenario; 2],
-    /// True if the cluster's nodes are the replicas. In the first links they included a side's helper.
+    /// True if the cluster's node count covers only replicas, and a side's helper node is added on top. In
+    /// old links the count includes the helper.
     pub has_extra_helpers: bool,
     pub plan: Plan,
     pub omitted: Vec<String>,
@@ -74,15 +75,16 @@ pub struct Plan {
     pub end_ms: u64,
     /// The node that is to lead after the warm-up, where a protocol elects its leader.
     pub leader: Option<NodeId>,
-    /// True if a client that cannot reach its home asks the next replica, not the node that it asked last.
+    /// True if a client that cannot reach its home replica tries the next replica, rather than the node that
+    /// it contacted last.
     pub fails_over: bool,
-    /// The first client sends these when the run starts.
+    /// The operations that the first client sends when the run starts.
     pub preparation: Vec<Operation>,
     /// For each client, the node that it asks first.
     pub homes: Vec<NodeId>,
     pub faults: Vec<Fault>,
     pub calls: Vec<Call>,
-    /// Lines of a scenario, which each protocol reads for itself.
+    /// Further steps, each as a time and a scenario line that is parsed separately for each protocol.
     pub steps: Vec<(u64, String)>,
 }
 
@@ -100,7 +102,7 @@ pub enum FaultKind {
     SiteFailure(u8),
     /// This percentage of the messages between nodes is lost.
     Loss(u64),
-    /// A run chooses the node when the fault begins. No client is cut off with it.
+    /// Cuts off the node that has this role when the fault begins. No client is cut off with it.
     PartitionOf(Role),
     CrashOf(Role),
 }
@@ -120,7 +122,7 @@ pub struct Call {
     pub is_write: bool,
     /// `None` for whichever read or write both protocols offer.
     pub operation: Option<Operation>,
-    /// `None` for the client's home.
+    /// The node that receives the request; `None` for the client's home replica.
     pub node: Option<NodeId>,
 }
 

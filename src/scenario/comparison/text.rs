@@ -35,7 +35,8 @@ pub fn number(word: &str, least: u64, most: u64) -> Result<u64, Phrase> {
     number.ok_or_else(|| phrase!("“{0}”: expected a number from {1} to {2}", word, least, most))
 }
 
-/// If `cause` is given, an error in a side's own lines quotes that line instead.
+/// Parses each side's scenario from the shared lines and its own lines. If `cause` is given, an error in a
+/// side's own lines quotes `cause` instead of the failing line.
 pub fn headers(
     cluster: &str,
     sides: &[String; 2],
@@ -53,7 +54,8 @@ pub fn headers(
         let (protocol, own) = side.split_once('\n').unwrap_or((side, ""));
         let source = format!("{protocol}\n{cluster}{own}");
         text::parse(&source).or_else(|error| {
-            // A side's own lines may count its helper.
+            // A side's own lines may use node numbers that include its helper node, so try again with the
+            // helper.
             if let Some(header) = has_extra_helpers.then(|| with_helper(cluster, side, 0)).flatten()
             {
                 return Ok(without_helper(header));

@@ -1,6 +1,6 @@
-//! Actions as bytes: the number of the [`ActionCode`], then the inputs in the order of [`ACTION_FORMS`].
-//! Clients and places in lists are a byte each, nodes numbers, sets of nodes bit masks, and a text
-//! has its length before it.
+//! Encodes actions as bytes: the [`ActionCode`], then the inputs in the order given by [`ACTION_FORMS`].
+//! Clients and list indices take one byte each, nodes are variable-length numbers, sets of nodes are bit
+//! masks, and a text is preceded by its length.
 
 use super::commands::StoredCommand;
 use super::pack::{Read, Reader, Writer};
@@ -14,11 +14,12 @@ use crate::protocol::Descriptor;
 use crate::scenario::bounds::WORDS_BYTES_MAX;
 use crate::world::bounds::{RATE_PERMILLE_MAX, SPAN_MS_MAX};
 
-/// The first kinds of operation share a byte with the client; this one says that a byte follows.
+/// Operation codes below this value share a byte with the client. This value means that the code follows in a
+/// byte of its own.
 const OPERATION_FOLLOWS: u8 = 7;
 
-/// Sets of nodes that a mask has no room for: the action's number follows, and its sets are lists. Actions
-/// that are yet to come count up from the other end.
+/// A prefix byte for an action whose sets do not fit a bit mask: the action's code follows, and its sets are
+/// written as lists. It is the highest code, so that new action codes can count up without reaching it.
 const LISTS_FOLLOW: u8 = 0x3F;
 
 const MEMBERS_MAX: u16 = NODES_MAX + CLIENTS_MAX as u16;
@@ -48,7 +49,8 @@ pub(super) fn write_action(out: &mut Writer, kind: &ActionKind) {
     out.byte(form.code as u8);
     for input in form.inputs {
         match input {
-            // Never in a step: `Step::Message` stands for what happens to messages. Reading refuses it.
+            // These inputs never occur here, because actions on messages are stored as `Step::Message`. The
+            // decoder refuses such actions.
             Input::message | Input::by_ms => {}
             Input::node => out.number(inputs.node.0),
             Input::timer => out.byte(inputs.timer.0),
@@ -59,7 +61,8 @@ pub(super) fn write_action(out: &mut Writer, kind: &ActionKind) {
             Input::rule => out.byte(inputs.rule.0),
             Input::on => out.byte(u8::from(inputs.on)),
             Input::client if form.code == ActionCode::Invoke => {
-                // Three bits for the operation, five for one of 26 clients; none wraps to another.
+                // Three bits for the operation and five for one of 26 clients. Both are clamped so that
+                // neither wraps.
                 let number = inputs.operation.kind().number();
                 out.byte(inputs.client.0.min(31) << 3 | number.min(OPERATION_FOLLOWS));
                 if number >= OPERATION_FOLLOWS {
@@ -89,7 +92,7 @@ pub(super) fn read_action(
         number => (number, false),
     };
     let form = ACTION_FORMS.get(usize::from(number)).filter(|form| {
-        // Only what has sets of nodes has lists.
+        // The list encoding is valid only for actions that have sets of nodes.
         form.code < ActionCode::PlainCommand && (!has_lists || form.inputs.contains(&Input::from))
     });
     let form = form.ok_or_else(|| unknown("its kind", number))?;
@@ -140,7 +143,7 @@ pub(super) fn write_list(out: &mut Writer, members: EndpointSet) {
     members.iter().for_each(|member| out.number(member.code()));
 }
 
-/// A set of nodes and clients, one after the other.
+/// Reads a set of nodes and clients that is stored as a count followed by its members.
 pub(super) fn listed(reader: &mut Reader<'_>) -> Read<Box<EndpointSet>> {
     let count = reader.count("the number of nodes", MEMBERS_MAX.into())?;
     (0..count).map(|_| member(reader)).collect::<Read<EndpointSet>>().map(Box::new)

@@ -1,4 +1,4 @@
-//! A whole address in its parts, without the additions of chat and mail programs.
+//! Splits a pasted URL into its parts, and removes what chat and mail programs have added to it.
 
 use std::fmt::Write;
 
@@ -23,7 +23,7 @@ pub struct Address {
     pub page: String,
     /// Decoded names and values.
     pub parameters: Vec<(String, String)>,
-    /// The decoded part after `#`. Its own reader finds its end.
+    /// The decoded part after `#`. It may have trailing text, which the fragment's own parser removes.
     pub fragment: String,
 }
 
@@ -69,7 +69,7 @@ impl Address {
         query
     }
 
-    /// The folders and the file of the page, last first and without `index.html`.
+    /// The segments of the page's path in reverse order, without `index.html`.
     pub fn segments(&self) -> impl Iterator<Item = &str> {
         without_punctuation(&self.page).rsplit('/').skip_while(|segment| *segment == "index.html")
     }
@@ -79,7 +79,7 @@ fn from_first_letter(text: &str) -> &str {
     text.trim_start_matches(|c: char| !c.is_alphanumeric())
 }
 
-/// Mail filters wrap an address in a parameter of their own.
+/// Extracts the original URL from the redirect URL in which a mail filter has wrapped it as a parameter.
 fn redirect_target(address: &str) -> Option<&str> {
     address[address.find("=http")? + 1..].split('&').next()
 }
@@ -124,7 +124,8 @@ fn is_free_text(name: &str, value: &str) -> bool {
     }
 }
 
-/// The end of an address without the sentence around it. Chinese goes on without a space.
+/// Removes the punctuation and prose that follow a URL in a sentence. Any non-ASCII character ends the URL,
+/// because Chinese text continues without a space.
 fn without_punctuation(text: &str) -> &str {
     let end = text.find(|c: char| !c.is_ascii() || ")]>\"'|".contains(c)).unwrap_or(text.len());
     let kept = text[..end].trim_end_matches(|c: char| !c.is_ascii_alphanumeric() && c != '%');

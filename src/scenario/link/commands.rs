@@ -1,6 +1,6 @@
-//! Links `#v1.` store eight kinds of action in the form of an operator's command: a node, the index of a
-//! command, and an argument. Numbers that no command and no node has tell the kinds apart. Stored links
-//! contain these numbers, so they never change.
+//! Links in the `#v1.` format encode eight kinds of action like an operator's command: as a node, a command
+//! index and an argument. Reserved values, which no real command or node can have, distinguish the kinds.
+//! Stored links contain these values, so they must never change.
 
 use super::actions::node;
 use super::pack::{Read, Reader, Writer};
@@ -8,7 +8,7 @@ use crate::model::action::{ActionKind, OUTCOMES_MAX};
 use crate::model::ids::{NODES_MAX, NodeId};
 use crate::model::sites::SITES_MAX;
 
-/// Arguments of a command that calls a handler.
+/// Reserved argument values: this one marks a command without an argument, and the next a node's action.
 const NO_ARGUMENT: u16 = 65_535;
 const NODE_ACTION: u16 = 65_534;
 

@@ -79,7 +79,7 @@ const ITEMS_MAX: usize = LINKS_MAX;
 pub(super) fn write(link: &Link) -> Vec<u8> {
     let Link { scenario, recorded } = link;
     let (config, default) = (&scenario.config, &scenario.defaults());
-    // Rules are stored as those that are off: one that a protocol gets later is on in old links.
+    // Store the rules that are off, so that a rule added to a protocol later is on in old links.
     let off: Vec<RuleId> =
         default.rules.iter().filter(|rule| !config.rules.contains(*rule)).collect();
     let settings: Vec<(usize, u32)> = (config.settings.iter().copied().enumerate())
@@ -307,7 +307,7 @@ pub(super) fn read(bytes: &[u8]) -> Read<Link> {
     }
 }
 
-/// The SQL of a link, without reading it or anything after it.
+/// Extracts the SQL from a link's content, without parsing the SQL or decoding anything after it.
 pub(super) fn script(bytes: &[u8]) -> Option<&str> {
     let reader = &mut Reader::new(bytes);
     let protocol = reader.place("the protocol", REGISTRY).ok()?;
@@ -320,7 +320,7 @@ fn read_source<'a>(reader: &mut Reader<'a>) -> Read<(u32, &'a str)> {
     Ok((version, reader.lines("the protocol's source code", TEXT_BYTES_MAX)?))
 }
 
-/// The text that defines the protocol, where one does.
+/// Reads the protocol's source code, if the protocol is defined by source code.
 fn read_definition(reader: &mut Reader<'_>, protocol: u8) -> Read<Option<Definition>> {
     let entry = &REGISTRY[usize::from(protocol)];
     if entry.define(Source::Usual).is_none() {
@@ -393,7 +393,7 @@ fn read_conditions(reader: &mut Reader<'_>) -> Read<LinkConditions> {
     })
 }
 
-/// Reads a list of things by name, none of them twice.
+/// Reads a list of keys with their values, and refuses a duplicate key.
 fn read_map<K: Ord, V>(
     reader: &mut Reader<'_>,
     what: &str,

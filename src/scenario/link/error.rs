@@ -7,9 +7,9 @@ use stdx::{Phrase, Say, phrase};
 /// Each is shown as one sentence that says where, what was found and what was expected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LinkError {
-    /// There is nothing.
+    /// The input is empty.
     Empty,
-    /// It does not begin as links do.
+    /// The input does not begin with a link's version prefix.
     NotALink {
         /// Its beginning.
         found: String,
@@ -31,21 +31,21 @@ pub enum LinkError {
         /// The number of missing characters; `None` where too little is left to tell.
         missing: Option<usize>,
     },
-    /// It is not what was made: its checksum is another.
+    /// The link was altered: its checksum does not match.
     Altered {
-        /// The last six characters that the rest calls for.
+        /// The checksum computed from the rest of the link.
         expected: Phrase,
-        /// The last six characters there are.
+        /// The checksum found in the link's last six characters.
         found: String,
     },
     /// It has a character that no link has.
     BadCharacter {
-        /// The character's place, counted from one at the `v` that the link begins with.
+        /// The character's position, counted from 1 at the `v` that begins the link.
         place: usize,
         /// The character.
         character: char,
     },
-    /// It is whole, but what it holds is not a scenario that this version knows.
+    /// The link is intact, but its content is not a scenario that this version understands.
     Invalid {
         /// The place, the value found and the expected one.
         what: Phrase,

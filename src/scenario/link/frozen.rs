@@ -1,8 +1,9 @@
-//! Short links, which hold only a run's differences from a frozen version of a shipped run.
+//! Short links, which hold only a run's differences from a frozen version of a built-in run.
 //!
-//! An *archive* in `scenarios/frozen/` holds the packed contents of a few shipped runs of one subject, source
-//! code included. Its name has the checksum of those bytes, so an archive never changes. A short link's
-//! content is the protocol (one byte), that checksum (four bytes, lowest first) and a [delta](super::delta).
+//! An *archive* in `scenarios/frozen/` holds the packed contents, source code included, of a few built-in
+//! runs of one *subject*, that is, one protocol or source file. Its name contains the checksum of those
+//! bytes, so an archive never changes. A short link's content is the protocol (one byte), that checksum (four
+//! bytes, little-endian) and a [delta](super::delta).
 //!
 //! Archives are made at a release. Until then a changed run has a longer delta, and a new subject's link is
 //! self-contained.
@@ -25,7 +26,8 @@ use stdx::{Say, phrase};
 mod tests;
 
 const INDEX: &str = "index";
-/// A link that fits an easy QR code stays self-contained, which saves both sides a download.
+/// A link up to this length fits an easily scanned QR code. It stays self-contained, which saves both its
+/// sender and its receiver the download of an archive.
 const SHORT_ENOUGH_CHARS: usize = 250;
 
 /// The shortest link to the same run: a delta against a frozen run where that saves a quarter, else `link`.
@@ -61,17 +63,18 @@ fn delta_link(content: &[u8], archive: &[u8]) -> String {
     sealed_with(out.finish(), DELTA)
 }
 
-/// The archives of the content's subject.
+/// Loads the archives for the same protocol or source code as `content`, against which it can be encoded.
 fn candidates(content: &[u8]) -> Read<Vec<Vec<u8>>> {
     let prefix = subject_key(content)? + " ";
     let index = file(INDEX).ok_or_else(|| unavailable(INDEX))?;
-    // Every archive is asked for before one fails, so that the page fetches them together.
+    // Request all archives before failing on a missing one, so that the page fetches them together.
     let archives: Vec<_> =
         index.iter().filter_map(|line| line.strip_prefix(&prefix)).map(archive).collect();
     archives.into_iter().collect()
 }
 
-/// The protocol's id; for source code, the checksum of its first line, which most edits leave alone.
+/// The key under which the index lists the archives for this content: the protocol's id or, for source code,
+/// the checksum of its first line, which most edits leave alone.
 fn subject_key(content: &[u8]) -> Read<String> {
     let reader = &mut Reader::new(content);
     let id = REGISTRY[usize::from(reader.place("the protocol", REGISTRY)?)].id();
@@ -92,7 +95,7 @@ fn archive(name: &str) -> Read<Vec<u8>> {
     file(name).and_then(|lines| unpack(name, &lines)).ok_or_else(|| unavailable(name).into())
 }
 
-/// `None` unless the file holds the bytes that its name stands for.
+/// Decodes an archive file; `None` unless its bytes match the checksum in its name.
 fn unpack(name: &str, lines: &[String]) -> Option<Vec<u8>> {
     let deflated = URL_SAFE_NO_PAD.decode(lines.last()?).ok()?;
     let bytes =

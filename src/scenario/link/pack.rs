@@ -3,7 +3,7 @@
 
 use stdx::Phrase;
 
-/// The value read, or half a sentence about what is wrong; the caller adds the place.
+/// The value read, or a sentence fragment that says what is wrong. The caller adds where it is wrong.
 pub(super) type Read<T> = Result<T, Phrase>;
 
 /// Collects bytes.
@@ -45,7 +45,7 @@ impl Writer {
     }
 }
 
-/// Takes bytes apart.
+/// Decodes values from a slice of bytes.
 pub(super) struct Reader<'a> {
     rest: &'a [u8],
 }
@@ -65,7 +65,7 @@ impl<'a> Reader<'a> {
         Ok(*first)
     }
 
-    /// A byte that is the place of something in a list of the protocol's.
+    /// Reads a one-byte index into `list`, and checks that it is in range.
     pub(super) fn place<T>(&mut self, what: &str, list: &[T]) -> Read<u8> {
         let place = self.byte(what)?;
         if usize::from(place) < list.len() {
@@ -109,14 +109,15 @@ impl<'a> Reader<'a> {
         self.number(what, u64::from(most)).map(|number| number as u32)
     }
 
-    /// The number of things that follow. Each takes a byte at least, so more than there are bytes is refused
-    /// before anything is done about them.
+    /// Reads the length of a list. Each item takes at least one byte, so a length beyond the remaining bytes
+    /// is refused before anything is allocated.
     pub(super) fn count(&mut self, what: &str, most: usize) -> Read<usize> {
         let count = self.number(what, most as u64)? as usize;
         if count > self.rest.len() { Err(ends(what).into()) } else { Ok(count) }
     }
 
-    /// A text of at most `most` bytes in one line; a second one could pass for a step.
+    /// Reads a single-line text of at most `most` bytes. Line breaks are refused, because a second line could
+    /// be taken for a step of the scenario.
     pub(super) fn text(&mut self, what: &str, most: usize) -> Read<String> {
         match self.lines(what, most)? {
             text if text.contains('\n') => {

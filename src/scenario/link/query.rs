@@ -17,13 +17,13 @@ use crate::world::{ClientConditions, LinkConditions};
 use stdx::sorted_map::SortedSet;
 use stdx::{Say, phrase};
 
-/// The longest query, in bytes: what servers take.
+/// The maximum length of a query in bytes, chosen so that web servers accept it.
 const QUERY_BYTES_MAX: usize = 8000;
 
 /// Parameters that say nothing about the scenario.
 const IGNORED: &[&str] = &["lang", "theme", "scenario", "embed", "view", "gallery", "why"];
 
-/// The meaning of a parameter.
+/// The piece of scenario text that a query parameter translates to.
 enum Meaning {
     /// A header line of its own.
     Line(String),
@@ -66,7 +66,7 @@ pub fn from_query(query: &str) -> Result<Option<Scenario>, LinkError> {
         .map(|(name, value)| (decoded(name), decoded(value)))
         .filter(|(name, _)| !IGNORED.contains(&name.as_str()) && !is_tracker(name))
         .collect();
-    // Without a protocol the parameters are somebody else's, and none of them is wrong.
+    // Without `protocol` the query does not describe a scenario, so its other parameters are not errors.
     let Some((_, protocol)) = parameters.iter().find(|(name, _)| name == "protocol") else {
         return Ok(None);
     };
@@ -93,11 +93,12 @@ pub fn from_query(query: &str) -> Result<Option<Scenario>, LinkError> {
     if !network.is_empty() {
         lines.push(format!("network{network}"));
     }
-    // Two settings may be possible only together; so each is read alone only to find the wrong one.
+    // Two settings may be valid only in combination, so parse all lines together. They are parsed one by one
+    // only to find the parameter that caused an error.
     read("protocol", &lines.join("\n")).map(Some).map_err(|error| {
         let LinkError::Parameter { what, .. } = error else { return error };
         let fails = |(_, line): &&(&String, String)| read("", &format!("{first}\n{line}")).is_err();
-        // A fault of several settings together is reported at the last of them.
+        // If only a combination of settings is invalid, blame the last of them.
         let is_size = |(name, _): &&(&String, String)| name.starts_with("set.") || *name == "nodes";
         let blamed = alone.iter().find(fails).or_else(|| alone.iter().rfind(is_size));
         wrong(blamed.map_or("protocol", |(name, _)| name), &what)
@@ -145,7 +146,8 @@ fn names(empty: &Scenario) -> String {
     names
 }
 
-/// A value becomes a word of a line; it must not become two, a comment or another line.
+/// Checks that a value is a single word. It is inserted into a scenario line, where it must not start another
+/// word, a comment or a new line.
 fn one_word<'a>(name: &str, value: &'a str) -> Result<&'a str, LinkError> {
     if value.is_empty() {
         return Err(wrong(name, "expected a value, found nothing"));

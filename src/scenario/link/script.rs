@@ -15,13 +15,13 @@ pub use plan::{FIRST, ORIGIN_MS};
 
 /// The length of the figure, in milliseconds.
 pub const END_MS: u64 = 1000;
-/// The latest call: one round trip still fits.
+/// The latest time at which a request may be sent, which leaves time for one round trip.
 pub const CALL_MS_MAX: u64 = 950;
 /// The shortest partition, in milliseconds.
 pub const PARTITION_MS_MIN: u64 = 20;
-/// More operations could not be told apart on a phone.
+/// The maximum number of requests. More could not be told apart on a phone's screen.
 pub const CALLS_MAX: usize = 8;
-/// With the old value, as many as there are colours for values.
+/// The maximum number of writes. Together with the initial value, they use all the colours for values.
 pub const WRITES_MAX: usize = 4;
 pub const REPLICAS: [&str; 3] = ["n1", "n2", "n3"];
 /// The clients, each with the replica that it sends all its requests to.
@@ -53,7 +53,8 @@ pub struct Call {
     pub at_ms: u64,
 }
 
-/// Calls keep their places in the list when they are moved, so that edits can name them.
+/// The figure's partition and requests. A request keeps its index in `calls` when it is moved in time, so
+/// that edits can refer to it by index.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Script {
     pub partition: Option<Partition>,

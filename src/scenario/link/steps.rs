@@ -24,12 +24,12 @@ use crate::world::{REPLY_KIND, REQUEST_KIND};
 const NOTE: u8 = 0x40;
 
 const RUN: u8 = 0x50;
-/// An `at` that many milliseconds after the one before it, or after zero where there is none.
+/// Encodes an `at` step as the milliseconds since the previous `at`, or since zero for the first one.
 const AT_LATER: u8 = 0x51;
 const STEPS: u8 = 0x52;
 const SETTLE: u8 = 0x53;
 const WAIT: u8 = 0x54;
-/// A moment as it is, for an `at` that is earlier than the one before it.
+/// Encodes an `at` step as an absolute time, if it is earlier than the previous `at`.
 const AT_EARLIER: u8 = 0x55;
 
 const EXPECTATION: u8 = 0x60;
@@ -38,16 +38,18 @@ const MESSAGE: u8 = 0x80;
 const VERB_SHIFT: u32 = 5;
 const HAS_NTH: u8 = 0x10;
 
-/// Kinds of message in four bits: any, the first twelve, the clients' two, or one that follows.
+/// A message kind is encoded in four bits: any kind, one of the protocol's first twelve kinds, a client's
+/// request, a reply, or a marker that the kind follows separately.
 const ANY_KIND: u8 = 0;
 const KINDS_INLINE: u8 = 12;
 const REQUEST: u8 = 13;
 const ANSWER: u8 = 14;
 const KIND_FOLLOWS: u8 = 15;
 
-/// Ends of a link in four bits: one of the first 14 nodes, any, or one that follows.
+/// A sender or receiver is encoded in four bits: one of the first 14 nodes, any endpoint, or a marker that
+/// the endpoint follows separately.
 const ENDS_INLINE: u8 = 14;
-/// The number of the first client among the ends of links.
+/// The number that encodes the first client as a sender or receiver.
 const CLIENTS_FROM: u16 = 100;
 const ANY_END: u8 = 14;
 const END_FOLLOWS: u8 = 15;
@@ -79,7 +81,7 @@ pub(super) fn write_steps(out: &mut Writer, steps: &[Step]) {
     }
 }
 
-/// Reads steps; every place in a list of the protocol's is within it.
+/// Reads the steps, and checks that every index into one of the protocol's lists is in range.
 pub(super) fn read_steps(reader: &mut Reader<'_>, descriptor: &Descriptor) -> Read<Vec<Step>> {
     let count = reader.count("the number of steps", STEPS_MAX)?;
     let mut last_at_ms = 0;
@@ -172,7 +174,7 @@ fn read_step(reader: &mut Reader<'_>, descriptor: &Descriptor, last_at_ms: &mut 
     })
 }
 
-/// A selector behind a byte whose upper bits are the caller's.
+/// Writes a message selector. Its first byte also carries the caller's `upper_bits`.
 pub(super) fn write_selector(out: &mut Writer, upper_bits: u8, selector: &Selector) {
     let kind = match selector.kind {
         None => ANY_KIND,
@@ -202,7 +204,7 @@ pub(super) fn write_selector(out: &mut Writer, upper_bits: u8, selector: &Select
     }
 }
 
-/// An end of a link as a number: the first nodes, then the clients, then all other nodes.
+/// Encodes a sender or receiver as a number: the first 100 nodes, then the clients, then all other nodes.
 fn end_number(end: Endpoint) -> u16 {
     match end {
         Endpoint::Node(NodeId(node)) if node < CLIENTS_FROM => node,
@@ -245,7 +247,7 @@ pub(super) fn read_selector(reader: &mut Reader<'_>, first: u8) -> Read<Selector
     let (from, to) = (end(ends >> 4)?, end(ends & 0x0F)?);
     let nth = match first & HAS_NTH {
         0 => 0,
-        // People count from one, so the last place is kept free for them.
+        // The index is printed counting from one, so adding one must not overflow.
         _ => reader.number32("which of the messages", u32::MAX - 1)?,
     };
     Ok(Selector { from, to, kind, nth })

@@ -1,5 +1,5 @@
-//! From what people paste to the bare link. Chats, mails and documents wrap links in brackets, end
-//! sentences with them and percent-encode them, once or twice; none of that is a mistake.
+//! Extracts the bare link from pasted text. Chats, mails and documents wrap links in brackets, append
+//! punctuation, and percent-encode them once or twice. All of that is accepted.
 
 use super::declared_chars;
 
@@ -39,7 +39,7 @@ pub fn is_versioned(text: &str) -> bool {
     rest.len() < version.len() && rest.starts_with('.')
 }
 
-/// The text without line breaks and their quotation marks, spaces, invisible characters and backslashes.
+/// Removes line breaks with the `>` quote markers after them, spaces, invisible characters and backslashes.
 pub(super) fn unwrapped(text: &str) -> String {
     unwrapped_chars(text).map(|(_, c)| c).collect()
 }
@@ -54,7 +54,7 @@ fn unwrapped_chars(text: &str) -> impl Iterator<Item = (usize, char)> {
     })
 }
 
-/// Each program that passes a link on may encode it again.
+/// Percent-decodes a text three times, because each program that passes a link on may encode it again.
 pub(super) fn fully_decoded(text: &str) -> String {
     (0..3).fold(text.to_owned(), |text, _| percent_decode(&text))
 }

@@ -10,12 +10,12 @@ use crate::world::{World, kind_name};
 pub(super) struct Fields {
     nodes: Vec<Vec<Field>>,
     ghost: Vec<Field>,
-    /// The world of the last lines.
+    /// The world as it was when fields were last printed.
     world: World,
 }
 
 impl Fields {
-    /// Nothing has been printed.
+    /// Starts with no fields printed yet.
     pub fn new(world: &World) -> Self {
         let nodes = vec![Vec::new(); world.config().nodes.into()];
         Fields { nodes, ghost: Vec::new(), world: world.clone() }
@@ -47,7 +47,8 @@ fn fields_of(world: &World, node: NodeId) -> Vec<Field> {
     [view.durable, view.volatile].concat()
 }
 
-/// `n1: count 0 → 1`; a field that is new, as after a restart, has one value.
+/// Formats the changed fields as a line such as `n1: count 0 → 1`. A new field, as after a restart, shows
+/// only its current value.
 fn changed(
     owner: &str,
     before: &mut Vec<Field>,
@@ -66,7 +67,7 @@ fn changed(
     (!changes.is_empty()).then(|| format!("{owner}: {}", changes.join(" · ")))
 }
 
-/// `n2 (cache)`.
+/// An endpoint's name with its declared role, such as `n2 (cache)`.
 pub(super) fn with_role(world: &World, end: Endpoint) -> String {
     match end.node().and_then(|node| world.config().role(node)) {
         Some(role) => format!("{end} ({role})"),
@@ -88,7 +89,7 @@ pub(super) fn heading(world: &World, kind: &ActionKind) -> String {
     roles.map_or_else(|| line.to_owned(), |roles| format!("{line}  [{roles}]"))
 }
 
-/// `Fill (row 0 · token 1)`.
+/// A message's kind with its fields, such as `Fill (row 0 · token 1)`.
 pub(super) fn payload(world: &World, id: MessageId) -> Option<String> {
     let kind = kind_name(world.descriptor(), world.message(id)?.kind);
     let detail = world.message_label(id)?.detail();
