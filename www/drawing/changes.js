@@ -1,5 +1,6 @@
 // Highlights the cell that a step has changed, and shows "old → new" in it if there is room. This edits a finished
-// layout, so no box moves. A layout takes part by using the id of a picture's item as a word of its group's key.
+// layout, so no box moves. To have an item of the picture highlighted, a layout includes the item's id as a word in the
+// key of the item's group.
 
 import { groupBounds } from "./backends/hit-test.js";
 import { boundsOf, centreOf, clamp, contains, inflate, sum } from "./geometry.js";
@@ -15,14 +16,20 @@ import { addStrikethrough } from "./parts/value-marks.js";
  */
 
 const OUTLINE = /** @type {const} */ ({ stroke: "client", lineWidth: 2.2 });
-/** The groups whose first shape is the box of a cell. */
+/** The roles of the groups whose first shape is the rectangle around a cell. */
 const BOXED_ROLES = ["row", "entry", "belief", "chip", "stamp"];
 const VALUE_STAMPS = ["value", "token", "vector"];
 const GAP_EM = 0.35;
-/** A header's stopwatch is added in each animation frame, so the layout has no shape for it. */
+/**
+ * The width to keep free for the timer icon in a card's header, in em. The icon is added in each animation frame, so
+ * the layout has no shape for it.
+ */
 const STOPWATCH_EM = 1.8;
 
-/** Marks the first change, and equal changes of other cells. @param {Context} context @param {Change[]} changes */
+/**
+ * Highlights the first change, and every other change with the same old and new value.
+ * @param {Context} context @param {Change[]} changes
+ */
 export function markChanges(context, changes) {
   if (changes.length === 0) return;
   const { groups } = context.scene.finish();
@@ -48,7 +55,11 @@ function groupOf({ figure }, groups, change) {
   return inside.find(({ role }) => role === (id === change.id ? "status" : "chip"));
 }
 
-/** Lanes have no cells. There a step shows its change as a stamp, unless it has several. @type {(context: Context, groups: Group[]) => Group | undefined} */
+/**
+ * Returns the current step's stamp (the label with its value) in a lane chart, which has no cells to highlight. Returns
+ * undefined unless the step has exactly one such stamp.
+ * @type {(context: Context, groups: Group[]) => Group | undefined}
+ */
 function stampOf({ frame }, groups) {
   const prefixes = VALUE_STAMPS.map((kind) => `${kind} ${frame.cursor.index} `);
   const stamps = groups.filter(
@@ -57,7 +68,10 @@ function stampOf({ frame }, groups) {
   return stamps.length === 1 ? stamps[0] : undefined;
 }
 
-/** The border and a coloured fill show the cell's state and period, so both stay. @type {(context: Context, group: Group, change: Change) => void} */
+/**
+ * Highlights a changed cell. Its border and any coloured fill are kept, because they show the cell's state and epoch.
+ * @type {(context: Context, group: Group, change: Change) => void}
+ */
 function markCell(context, group, change) {
   const [box] = group.shapes;
   if (box.type !== "rect") return;
@@ -66,27 +80,35 @@ function markCell(context, group, change) {
   group.shapes.push({ type: "rect", ...inflate(box, 1.5), radius: CELL.radius + 1.5, ...OUTLINE });
 }
 
-/** Marks a status, a tally or a result, which have no box. @type {(context: Context, groups: Group[], group: Group, change: Change) => void} */
+/**
+ * Highlights a changed text that has no box around it: a status, a vote count or a result.
+ * @type {(context: Context, groups: Group[], group: Group, change: Change) => void}
+ */
 function markLine(context, groups, group, change) {
   const before = groupBounds(group);
   const card = context.tiles.find((box) => contains(box, centreOf(before)));
   const isStatus = group.role === "status";
-  // In a row, the log begins right after the status. In a tally, an arrow within "2 of 3" would be ambiguous.
+  // The old value is not inserted in a row's status, where the log follows directly, nor in a vote count, where an
+  // arrow within "2 of 3" would be ambiguous.
   if (card && (isStatus ? context.figure.arrangement !== "rows" : group.role === "result")) {
     const right = card.x + card.w - CELL.padding;
     const shapes = groups.filter(({ target }) => target?.node === group.target?.node).flatMap((it) => it.shapes);
     insertOld(context, group, change, { ...before, w: right - before.x }, shapes);
   }
-  // A leader's header has light text. Only the names on a tally's discs have a background of their own.
+  // Light text, as in a leader's header, must turn dark on the highlight. The names on the discs of a vote count keep
+  // their colour, because they have their own background.
   const hasDiscs = !isStatus && textsOf(group).length < group.shapes.length;
   if (!hasDiscs) for (const text of textsOf(group)) if (text.fill === "bg") text.fill = "ink";
   const box = inflate(groupBounds(group), 3, 2);
-  // An input field may cover a result, up to the end of the card.
+  // An input field may lie over a result and reach to the end of the card, so the highlight extends that far.
   if (card && group.role === "result") box.w = Math.max(box.w, card.x + card.w - 2 - box.x);
   group.shapes.unshift({ type: "rect", ...box, radius: CELL.radius, fill: "mark", ...OUTLINE, lineWidth: 1.4 });
 }
 
-/** Finds the text that ends in the new value, without the words that both values begin with. @param {Group} group @param {Change} change */
+/**
+ * Finds the text shape that ends in the new value. Leading words that the old and the new value share are ignored.
+ * @param {Group} group @param {Change} change
+ */
 function locate(group, change) {
   const [oldWords, newWords] = [change.old.split(" "), change.new.split(" ")];
   while (oldWords.length > 1 && newWords.length > 1 && oldWords[0] === newWords[0]) {

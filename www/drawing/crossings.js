@@ -24,7 +24,11 @@ function strokeOf(shape) {
 const covers = (shape, rect) =>
   shape.type === "rect" && shape.fill && (shape.opacity ?? 1) * (shape.fillOpacity ?? 1) > 0.8 && contains(shape, rect);
 
-/** A line in a text's own group is meant, as a strikethrough is. @param {Scene} scene @returns {Crossing[]} */
+/**
+ * Returns the places where a line runs through a text. Lines in the text's own group are ignored, because they are
+ * intentional, like a strikethrough.
+ * @param {Scene} scene @returns {Crossing[]}
+ */
 export function crossingsOf({ groups }) {
   const all = groups.flatMap((group) => group.shapes.map((shape) => ({ group, shape, stroke: strokeOf(shape) })));
   return all.flatMap(({ group: textGroup, shape: text }, depth) => {

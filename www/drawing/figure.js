@@ -22,7 +22,11 @@ export function figureInView(figure, view = "figure") {
     : rearranged(figure, view);
 }
 
-/** One tile for each node, without the figure's own parts. @param {Picture} figure @param {Picture["arrangement"]} arrangement @returns {Picture} */
+/**
+ * Returns the figure in another arrangement, with one tile for each node and without the parts that belong to the
+ * figure as a whole.
+ * @param {Picture} figure @param {Picture["arrangement"]} arrangement @returns {Picture}
+ */
 function rearranged(figure, arrangement) {
   const tiles = figure.tiles
     .filter(({ node }, index) => node === index)
@@ -68,7 +72,10 @@ export function layoutFigure(input, size, measurer, preferred, dots) {
   };
 }
 
-/** A layout may leave callouts to the caption by not adding them. @param {Context} context */
+/**
+ * Records as omitted each callout that the layout did not add to the scene, so that the caption shows it instead.
+ * @param {Context} context
+ */
 function omitUnplacedCallouts(context) {
   const { scene, callouts } = context;
   for (const callout of callouts) {
@@ -78,9 +85,12 @@ function omitUnplacedCallouts(context) {
   }
 }
 
-/** `heightNeeded` tries this many heights, this far apart. */
+/** The number of heights that `heightNeeded` tries, and the distance between them in pixels. */
 const GROWTH = { steps: 12, pitch: 40 };
 
-/** The least height from `min` on that is enough; `min` if none is. @type {(min: number, isEnough: (height: number) => boolean) => number} */
+/**
+ * Returns the smallest height tried, starting at `min`, that satisfies `isEnough`, or `min` if none does.
+ * @type {(min: number, isEnough: (height: number) => boolean) => number}
+ */
 export const heightNeeded = (min, isEnough) =>
   Array.from({ length: GROWTH.steps }, (_, step) => min + step * GROWTH.pitch).find(isEnough) ?? min;

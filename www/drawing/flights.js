@@ -16,7 +16,10 @@ import { MESSAGE, MESSAGE_STRIDE } from "../core/types.js";
  * @property {number} [opacity]
  */
 
-/** While no time passes, the messages of a link queue up behind the oldest one. */
+/**
+ * The positions of messages on a route while simulated time stands still, as fractions of the route. The messages of a
+ * link queue up behind the oldest one.
+ */
 const QUEUE = { first: 0.56, pitch: 0.17, last: 0.06 };
 
 /**

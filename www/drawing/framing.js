@@ -1,4 +1,5 @@
-// Puts words around a figure, for pictures and slides. Each part is a scene, and the parts are stacked.
+// Adds headlines, captions and other text around a figure, for saved pictures and slides. Each part is a scene, and the
+// parts are stacked vertically.
 
 import { groupBounds } from "./backends/hit-test.js";
 import { boundsOf, sum } from "./geometry.js";

@@ -36,7 +36,10 @@ export const centreOf = ({ x, y, w, h }) => ({ x: x + w / 2, y: y + h / 2 });
 /** @type {(centre: Point, w?: number, h?: number) => Rect} */
 export const rectAround = ({ x, y }, w = 0, h = w) => ({ x: x - w / 2, y: y - h / 2, w, h });
 
-/** Negative margins shrink the rectangle. @type {(rect: Rect, dx: number, dy?: number) => Rect} */
+/**
+ * Grows a rectangle by `dx` and `dy` on each side. Negative margins shrink it.
+ * @type {(rect: Rect, dx: number, dy?: number) => Rect}
+ */
 export const inflate = ({ x, y, w, h }, dx, dy = dx) => ({ x: x - dx, y: y - dy, w: w + 2 * dx, h: h + 2 * dy });
 
 /** True if two rectangles are less than `gap` apart. @type {(a: Rect, b: Rect, gap?: number) => boolean} */
@@ -66,7 +69,10 @@ export function boundsOf(items) {
   return { x: left, y: top, w: right - left, h: bottom - top };
 }
 
-/** The sign tells on which side of the line from `a` to `b` a point lies. @type {(a: Point, b: Point, point: Point) => number} */
+/**
+ * Returns a cross product whose sign tells on which side of the line from `a` to `b` a point lies.
+ * @type {(a: Point, b: Point, point: Point) => number}
+ */
 export const sideOf = (a, b, point) => (b.x - a.x) * (point.y - a.y) - (b.y - a.y) * (point.x - a.x);
 
 /** True if the segments a–b and c–d cross. @type {(a: Point, b: Point, c: Point, d: Point) => boolean} */
@@ -80,7 +86,7 @@ export function crossesRect(points, { x, y, w, h }) {
     const b = points[index];
     if (Math.max(a.x, b.x) <= x || Math.min(a.x, b.x) >= x + w) continue;
     if (Math.max(a.y, b.y) <= y || Math.min(a.y, b.y) >= y + h) continue;
-    // The segment's normal is the only separating axis left.
+    // Separating axis test: the x and y axes were checked above, so only the segment's normal remains.
     const extent = (Math.abs(b.x - a.x) * h + Math.abs(b.y - a.y) * w) / 2;
     if (Math.abs(sideOf(a, b, { x: x + w / 2, y: y + h / 2 })) <= extent) return true;
   }

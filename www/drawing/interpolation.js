@@ -1,9 +1,15 @@
 // Interpolation of plain data, for everything that moves.
 
-/** Starts and ends slowly. @param {number} t from 0 to 1 */
+/**
+ * An easing function that starts and ends slowly.
+ * @param {number} t from 0 to 1
+ */
 export const easeInOut = (t) => (t < 0.5 ? 2 * t * t : 1 - 2 * (1 - t) * (1 - t));
 
-/** Starts fast, so a transition makes progress even if it restarts often. @param {number} t at least 0 */
+/**
+ * An easing function that starts fast, so that a transition makes progress even if it restarts often.
+ * @param {number} t at least 0
+ */
 export const easeOut = (t) => 1 - Math.max(0, 1 - t) ** 3;
 
 /**

@@ -46,7 +46,10 @@ export class LabelPlacer {
     return copy;
   }
 
-  /** Keeps later labels off an area. @param {Rect} rect @param {{yields?: boolean}} [options] a yielding area admits labels that displace */
+  /**
+   * Reserves an area, so that labels placed later avoid it.
+   * @param {Rect} rect @param {{yields?: boolean}} [options] a yielding area admits labels that displace
+   */
   reserve({ x, y, w, h }, { yields } = {}) {
     (yields ? this.#yielding : this.#fixed).push({ x, y, w, h });
   }
@@ -60,7 +63,7 @@ export class LabelPlacer {
   }
 
   /**
-   * The free rectangle around the first possible centre. The rectangle is not reserved.
+   * Returns the rectangle around the first of `centres` at which it is free. The rectangle is not reserved.
    * @param {Size} size
    * @param {Iterable<Point>} centres in order of preference
    * @param {Constraints} [constraints]
@@ -121,7 +124,7 @@ export class LabelPlacer {
       Math.floor(rect[axis] - wanted[extent] - gap),
       Math.ceil(rect[axis] + rect[extent] + gap),
     ]);
-    // Messages pass through the middle of a figure, so ties are broken outwards.
+    // Messages pass through the middle of a figure, so of two equally near positions the outer one is preferred.
     const target = wanted[axis] + (wanted[axis] < (min + max) / 2 - 1 ? -1 : 1);
     return [...new Set([wanted[axis], max, ...grid, ...flush])]
       .filter((value) => value >= min && value <= max)

@@ -1,4 +1,4 @@
-// A node's name in a space that was sized for an id.
+// Abbreviates a node's name to fit a space that was sized for an id such as "n1".
 
 /** @typedef {import("../core/types.js").Frame} Frame */
 
@@ -12,7 +12,11 @@ function abbreviated(name, length) {
   return length < 3 ? start + number.trim() : start === role ? name : `${start}.${number}`;
 }
 
-/** The name, its abbreviations that mean no other node or client, and the id. @param {Frame} frame @param {number} node */
+/**
+ * Returns the forms of a node's name, longest first: the full name, those abbreviations that fit no other node or
+ * client, and the id.
+ * @param {Frame} frame @param {number} node
+ */
 export function nameForms({ nodes, clients, figure }, node) {
   const { name } = nodes[node];
   if (!figure?.names?.[node]) return [name];
@@ -21,6 +25,10 @@ export function nameForms({ nodes, clients, figure }, node) {
   return [name, ...LETTERS.filter(isUnique).map((length) => abbreviated(name, length)), `n${node + 1}`];
 }
 
-/** A form as narrow as an id, for a disc. A Chinese character counts as two letters. @param {Frame} frame @param {number} node */
+/**
+ * Returns a form of the node's name that is as narrow as an id, to fit in a disc. A Chinese character counts as two
+ * letters.
+ * @param {Frame} frame @param {number} node
+ */
 export const initials = (frame, node) =>
   nameForms(frame, node).find((form, index, { length }) => /^(\w\w|.)$/u.test(form) || index === length - 1) ?? "";

@@ -83,7 +83,10 @@ const ALIGNMENT = { left: 0, center: 0.5, right: 1 };
 const PRIORITY_ORDER = { required: 0, normal: 1, optional: 2 };
 const PERIOD_COLOURS = /** @type {const} */ (["t1", "t2", "t3", "t4", "t5", "t6", "t7"]);
 
-/** The fill of a term, ballot, view or version; 0 has the fill of a card. @param {number} period @returns {Colour} */
+/**
+ * Returns the fill colour for a term, ballot, view or version number. For 0 it is the fill of a card.
+ * @param {number} period @returns {Colour}
+ */
 export const periodColour = (period) => PERIOD_COLOURS[(period - 1) % PERIOD_COLOURS.length] ?? "panel";
 
 export class SceneBuilder {

@@ -38,7 +38,10 @@ export const STAGE = {
   maxFontSize: 18.5,
   /** The font size on a stage of this size; other stages scale it. */
   reference: { width: 800, height: 440, fontSize: 15 },
-  /** Few nodes on a large stage must be legible from the back of a lecture hall. */
+  /**
+   * The stage size from which a figure with few nodes is enlarged, so that it is legible from the back of a lecture
+   * hall.
+   */
   slide: { width: 1200, height: 480, nodes: 5, minFontSize: 14 },
   smallFontEm: 0.88,
   banner: { minStageHeight: 380, height: 60, compactHeight: 30, gap: 10 },
@@ -80,7 +83,7 @@ export const ROUTE = {
   labelWidthEm: 5.2,
   labelHeightEm: 1.7,
   labelGap: 7,
-  /** Between a label and the corner at which its route joins other routes. */
+  /** The gap between a label and the corner at which its route joins other routes. */
   trunkGap: 16,
   cornerRadius: 9,
   sampleGap: 6,

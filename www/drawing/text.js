@@ -15,7 +15,11 @@ const CJK = "\u2e80-\u9fff\uf900-\ufaff\uff00-\uffef";
 /** A word or a Chinese character with its closing punctuation, or white space. Lines break between these tokens. */
 const TOKEN = new RegExp(`(?:[${CJK}]|[^\\s${CJK}]+)[、。！），：；？”」]*|\\s+`, "gu");
 
-/** Font sizes are legible multiples of half a pixel, which keeps the font caches small. @param {number} size */
+/**
+ * Rounds a font size to a multiple of half a pixel, and up to the minimum legible size. Few distinct sizes keep the
+ * font caches small.
+ * @param {number} size
+ */
 export const roundFontSize = (size) => Math.max(TEXT.minSize, Math.round(size * 2) / 2);
 
 /** @type {(characters: string[], length: number) => string} */

@@ -8,7 +8,11 @@ const unnumbered = (item) => ({ ...item, step: null });
 /** @param {Part} part @returns {Part} */
 const withoutNumbers = (part) => (part.kind === "table" ? { ...part, rows: part.rows.map(unnumbered) } : part);
 
-/** The numbers that refer to the strip go with it. @param {Picture} figure @returns {Picture} */
+/**
+ * Returns the figure without its track (the strip of protocol phases) and without the step numbers that refer to the
+ * track.
+ * @param {Picture} figure @returns {Picture}
+ */
 export const withoutTrack = (figure) => ({
   ...figure,
   parts: figure.parts.filter(({ kind }) => kind !== "track"),

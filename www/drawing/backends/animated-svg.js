@@ -22,11 +22,14 @@ import { clipped, shapesMarkup, svgContent, withRoundLines, wrapInDocument } fro
  * @property {Waypoint[]} track empty unless the sprite moves
  */
 
-/** A waypoint that is nearer than this to the straight motion between its neighbours is left out. */
+/** A waypoint is dropped if it lies less than this many pixels from the straight motion between its neighbours. */
 const TOLERANCE = 0.7;
 const BAR_HEIGHT = 3;
 
-/** A viewer that cannot animate does not know this query either, and so keeps the still picture. */
+/**
+ * The style that replaces the still picture with the animation. An SVG viewer that cannot animate does not support this
+ * media query either, and so keeps the still picture.
+ */
 const STYLE =
   "<style>@media screen and (prefers-reduced-motion:no-preference){.cp-still{display:none}.cp-motion{display:inline}}</style>";
 
@@ -59,17 +62,29 @@ export function animatedDocument(still, keyframes, colours, movingRole) {
   return wrapInDocument(content.join("\n"), still.scene, still);
 }
 
-/** Shows that a waiting picture will go on. @type {(size: {width: number, height: number}, colours: Colours, totalMs: number) => string} */
+/**
+ * Returns the markup of a progress bar, which shows that the animation is running even while the picture stands still.
+ * @type {(size: {width: number, height: number}, colours: Colours, totalMs: number) => string}
+ */
 const progressBar = ({ width, height }, colours, totalMs) =>
   `<rect y="${height - BAR_HEIGHT}" height="${BAR_HEIGHT}" fill="${colours.soft}">` +
   `<animate attributeName="width" ${timing([0, totalMs], ["0", String(width)], totalMs)}/></rect>`;
 
 class SpriteList {
-  /** From back to front, in an order that suits every keyframe. @type {Sprite[]} */
+  /**
+   * The sprites that do not move, from back to front, in an order that is correct for every keyframe.
+   * @type {Sprite[]}
+   */
   fixed = [];
-  /** In front of the fixed sprites. @type {Sprite[]} */
+  /**
+   * The sprites that move. They are drawn in front of the fixed sprites.
+   * @type {Sprite[]}
+   */
   moving = [];
-  /** The keyframes of a step share most groups. @type {WeakMap<Group, Pick<Sprite, "markup" | "look">>} */
+  /**
+   * Caches the markup of each group, because the keyframes of one step share most groups.
+   * @type {WeakMap<Group, Pick<Sprite, "markup" | "look">>}
+   */
   #looks = new WeakMap();
   /** The position in `fixed` after the last sprite of the present keyframe. */
   #depth = 0;
@@ -94,7 +109,8 @@ class SpriteList {
     let index = this.#depth;
     while (index < fixed.length && fixed[index].look !== fresh.look) index++;
     if (index === fixed.length) {
-      // With all looks of a group side by side, any of them can be combined with any look of the next group.
+      // Keeping all sprites of one group adjacent in the drawing order lets any of them be shown together with any
+      // sprite of the next group.
       const sibling = group.key ? fixed.findLastIndex((sprite) => sprite.group.key === group.key) : -1;
       index = Math.max(this.#depth, sibling + 1);
       fixed.splice(index, 0, fresh);
@@ -136,7 +152,10 @@ class SpriteList {
   }
 }
 
-/** Leaves out the waypoints that a straight motion passes anyway. @param {Waypoint[]} track */
+/**
+ * Removes the waypoints that lie on the straight motion between their neighbours.
+ * @param {Waypoint[]} track
+ */
 function simplified(track) {
   let kept = 0;
   return track.filter((_, index) => {
@@ -155,7 +174,10 @@ function timing(times, values, totalMs) {
   return `values="${values.join(";")}" keyTimes="${fractions.join(";")}" dur="${totalMs}ms" repeatCount="indefinite"`;
 }
 
-/** Empty for a sprite that is always visible. @param {Sprite} sprite @param {number} totalMs */
+/**
+ * Returns the markup that shows and hides a sprite over time. It is empty for a sprite that is always visible.
+ * @param {Sprite} sprite @param {number} totalMs
+ */
 function visibilityOf({ switches }, totalMs) {
   const startsVisible = switches[0] === 0;
   const times = (startsVisible ? switches : [0, ...switches]).filter((ms) => ms < totalMs);
@@ -172,14 +194,18 @@ function bodyOf({ markup, look, track, group }, totalMs) {
   const motion = `<animateTransform attributeName="transform" type="translate" ${timing(times, values, totalMs)}/>`;
   const body = `<g>${motion}${markup}</g>`;
   if (!group.clip) return body;
-  // Chromium gives a nested `svg` a clock of its own. Equal ids have equal areas, so a repeated id does no harm.
+  // Clip with a `clipPath`, because Chromium gives a nested `svg` its own animation clock. The id is derived from the
+  // area, so a repeated id does no harm.
   const [x, y, w, h] = [group.clip.x, group.clip.y, group.clip.w, group.clip.h].map(Math.round);
   const id = ["cp-clip", x, y, w, h].join("_");
   const area = `<clipPath id="${id}"><rect x="${x}" y="${y}" width="${w}" height="${h}"/></clipPath>`;
   return `${area}<g clip-path="url(#${id})">${body}</g>`;
 }
 
-/** Neighbours that are visible at the same times share one element. @param {Sprite[]} sprites @param {number} totalMs */
+/**
+ * Returns the markup of a list of sprites. Adjacent sprites that are visible at the same times share one element.
+ * @param {Sprite[]} sprites @param {number} totalMs
+ */
 function markupOf(sprites, totalMs) {
   const visibilities = sprites.map((sprite) => visibilityOf(sprite, totalMs));
   const lines = visibilities.map((visibility, index) => {

@@ -71,7 +71,11 @@ const differs = (a, b) =>
   distance(startOf(a), startOf(b)) + distance(endOf(a), endOf(b)) > 0.5 ||
   Math.abs((a.opacity ?? 1) - (b.opacity ?? 1)) > 0.02;
 
-/** Only geometry and opacity are interpolated, so a step's texts and colours show at once. @type {(from: Shape[], to: Shape[], t: number) => Shape[]} */
+/**
+ * Interpolates between two lists of shapes. Only geometry and opacity are interpolated, so new texts and colours appear
+ * at once.
+ * @type {(from: Shape[], to: Shape[], t: number) => Shape[]}
+ */
 function mixShapes(from, to, t) {
   if (from.length !== to.length || to.some(({ type }, index) => type !== from[index].type)) {
     // Without matching shapes, the group moves as a whole.

@@ -5,7 +5,10 @@ import { h } from "../../lib/dom.js";
 /** @import { Control } from "../scene.js" */
 
 export class SceneButtons {
-  /** By key, so that a button keeps the focus from step to step. @type {Map<string, {button: HTMLElement, control: Control}>} */
+  /**
+   * The buttons by the key of their control. They are reused, so that a button keeps the focus from step to step.
+   * @type {Map<string, {button: HTMLElement, control: Control}>}
+   */
   #entries = new Map();
 
   /** @param {HTMLElement} host covers the canvas, and has no other children */

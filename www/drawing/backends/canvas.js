@@ -16,10 +16,16 @@ import { arrowhead, hatchLines } from "./decorations.js";
 /** @type {(size: number, weight: number, family?: string) => string} */
 const cssFont = (size, weight, family = FONT_FAMILY) => `${weight} ${size}px ${family}`;
 
-/** By language, which decides the font of shared punctuation. @type {Record<string, TextMeasurer>} */
+/**
+ * One text measurer per language, because the language decides which font draws punctuation that several scripts share.
+ * @type {Record<string, TextMeasurer>}
+ */
 const measurers = {};
 
-/** Measures with the browser's fonts. @param {string} language */
+/**
+ * Returns a text measurer that uses the browser's fonts.
+ * @param {string} language
+ */
 export function canvasText(language) {
   if (measurers[language]) return measurers[language];
   const canvas = Object.assign(document.createElement("canvas"), { lang: language });

@@ -9,7 +9,9 @@ import { SHAPE } from "../sizes.js";
  * @import { Group, Shape } from "../scene.js"
  */
 
-/** With more changed groups, the areas cover most shapes anyway. */
+/**
+ * The maximum number of changed groups for a partial repaint. With more, the changed areas cover most shapes anyway.
+ */
 const CHANGES_MAX = 30;
 const ANTIALIASING = 1.5;
 /** Accents, descenders and emoji reach out of a text shape by at most this fraction of the font size. */

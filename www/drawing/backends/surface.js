@@ -34,13 +34,14 @@ export class Surface {
       onResize();
     };
     for (const type of ["beforeprint", "afterprint"]) addEventListener(type, onPrint, { signal: this.#closing.signal });
-    // A host that scales its content to the window, such as a slide show, does not resize the canvas.
+    // A host page that scales its content to the window, such as a slide show, changes the resolution needed without
+    // resizing the canvas.
     addEventListener("resize", () => requestAnimationFrame(() => this.#repaint()), { signal: this.#closing.signal });
     canvas.addEventListener("contextrestored", () => this.#repaint());
     this.#watchResolution();
   }
 
-  /** Reads the size for a layout; zero while the canvas is hidden. */
+  /** Returns the size that a layout may fill, which is zero while the canvas is hidden. */
   measure() {
     const { clientWidth: width, clientHeight: height } = this.canvas;
     const scale = width > 0 ? Math.round((20 * this.canvas.getBoundingClientRect().width) / width) / 20 : 1;

@@ -22,7 +22,10 @@ function createGroup({ role, shapes }) {
 }
 
 export class SvgView {
-  /** By the JSON of their groups, so that a frame replaces only changed groups. @type {Map<string, Element>} */
+  /**
+   * The child elements, keyed by the JSON of their groups, so that a frame replaces only the groups that changed.
+   * @type {Map<string, Element>}
+   */
   #children = new Map();
   #size = { width: 1, height: 1 };
   element = createElement({

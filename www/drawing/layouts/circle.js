@@ -26,7 +26,7 @@ function layout(space) {
   const race = partOf(figure, "race");
   let { bounds, panel } = race ? splitForRace(space) : { bounds: space.bounds, panel: null };
   const isSpacious = space.canSeat && !race && count <= 3;
-  // Seated clients need both margins.
+  // Clients that are placed beside their nodes need a margin on both sides.
   if (isSpacious) bounds = { ...bounds, w: width - 2 * bounds.x };
   const hasHulls = isSpacious && figure.hasGroups;
   if (hasHulls) bounds = withoutTop({ ...bounds, h: bounds.h - 18 }, CIRCLE.overlapLabelEm * space.fontSizes[0]);
@@ -45,7 +45,10 @@ function layout(space) {
   return context;
 }
 
-/** The race of timers gets a panel only if the cards can spare the space. @param {Space} space */
+/**
+ * Splits off a panel that shows which timer fires first, but only if enough space remains for the cards.
+ * @param {Space} space
+ */
 function splitForRace({ bounds, count, isNarrow }) {
   if (isNarrow) {
     const h = 50 + count * 17;
@@ -87,7 +90,8 @@ export function placeOnCircle(space, bounds) {
     const boxes = centres.map((centre, node) => {
       const box = { ...rectAround(centre, size.w, cardHeight(tiles[node], variant)), lines, isFlat };
       if (isNarrow || !partOf(figure, "race")) return box;
-      // In a race, a card is compact until it counts votes. The top card has no neighbour, and can be wider.
+      // While the timers panel is shown, a card is compact until its node counts votes. The top card has no neighbour,
+      // and can be wider.
       const extra = node === 0 && count > 2 && count < MANY ? 2 * em : 0;
       const w = box.h < size.h ? Math.min(size.w, CIRCLE.timerCardEm * em) : size.w + extra;
       const side = Math.abs(centre.x - centres[0].x) > 0.8 * size.w ? Math.sign(centre.x - centres[0].x) : 0;
@@ -131,7 +135,10 @@ function onEllipse(count, { w, h }) {
   return points;
 }
 
-/** On a narrow stage an ellipse would waste the corners. @param {number} count */
+/**
+ * Returns positions in two columns, for a narrow stage on which an ellipse would waste the corners.
+ * @param {number} count
+ */
 function twoColumns(count) {
   const right = Math.floor(count / 2);
   return range(count).map((node) =>

@@ -1,4 +1,4 @@
-// The boxes of the clients: in a column, in rows, or seated beside their nodes.
+// Positions the boxes of the clients: in a column, in rows, or each beside the node that it talks to.
 
 import { centreOf, clamp, inflate, range, rectAround } from "../geometry.js";
 import { LabelPlacer } from "../labels.js";
@@ -61,7 +61,7 @@ export function canSeatClients({ nodes, clients }, width, height) {
 }
 
 /**
- * Seats each client beside the node that it asked last. Idle clients take the corners on the left.
+ * Places each client beside the node to which it sent its last request. Idle clients go to the corners on the left.
  * @param {Space} space
  * @param {Placement} placement
  * @param {{obstacles?: Rect[], discsFor?: (node: number) => Point[]}} [options] `discsFor` gives the preferred positions
@@ -82,7 +82,7 @@ export function seatClients(space, placement, options = {}) {
   const isActive = (/** @type {number} */ client) => Boolean(frame.clients[client].open ?? frame.clients[client].last);
   const all = range(frame.clients.length);
   const idle = all.filter((client) => !isActive(client));
-  // The name of the first tier has the top corner.
+  // If the figure has tiers, the first tier's name occupies the top left corner, so idle clients go to the bottom.
   const idleCorner = { x: 0, y: figure.tiers.some(Boolean) ? height : 0 };
   const boxes = [];
   for (const client of [...all.filter(isActive), ...(idleCorner.y ? idle.reverse() : idle)]) {

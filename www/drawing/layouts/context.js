@@ -124,7 +124,7 @@ function dimensionsOf({ frame, figure }, { width, height }) {
     clients,
     /** True if the stage is large enough for clients to stand beside their nodes. */
     canSeat,
-    /** The box of the figure's track. */
+    /** The box of the banner that shows the figure's track (its sequence of stages), if it has one. */
     banner,
     /** The area that remains for the nodes. */
     bounds: banner ? withoutTop(bounds, h + STAGE.banner.gap) : bounds,
@@ -148,12 +148,15 @@ export function createContext(space, placement) {
   return { ...space, ...placement, clients, scene, small, moving: [] };
 }
 
-/** The box of a tile, or of a client from `CLIENT_BASE` on. @type {(boxes: {tiles: Rect[], clients: Rect[]}, port: number) => Rect} */
+/**
+ * Returns the box of a port: a tile's box, or a client's box if `port` is at least `CLIENT_BASE`.
+ * @type {(boxes: {tiles: Rect[], clients: Rect[]}, port: number) => Rect}
+ */
 export const boxOf = ({ tiles, clients }, port) => (port >= CLIENT_BASE ? clients[port - CLIENT_BASE] : tiles[port]);
 
 /**
- * The port that stands for an endpoint as a whole. For a node, that is its first role in use, since others are not
- * drawn.
+ * Returns the port (tile index or client id) that represents a node or client as a whole. For a node with one tile per
+ * role, this is the first role in use, since unused roles are not drawn.
  * @type {(context: Pick<Context, "figure" | "tiles">, endpoint: number) => number}
  */
 export const homePort = ({ figure, tiles }, endpoint) =>
@@ -172,7 +175,7 @@ export function focusOf({ frame: { last }, figure, selection, hover, blamed = fi
     isHovered: hover?.type === "node" && hover.node === node,
     /** The last action happened at the node. */
     isTouched: !isPlaying && last.touched === node,
-    /** An action on `everyone` has just changed the node. */
+    /** An action that applies to all nodes (`everyone`) has just changed this node. */
     isChanged: figure.changed.includes(node),
     isBlamed: blamed.includes(node),
     /** A timer of the node fires next. */

@@ -28,7 +28,10 @@ const POINTS = 720;
 const EXPONENTS = [2, 2.4, 3, 4];
 const FIT_ROUNDS = 5;
 const SPREAD_ROUNDS = 8;
-/** A card moves one point along the oval for this difference between the lengths of its arrows. */
+/**
+ * Balances the arrows: a card moves one point along the oval per this many pixels of difference between the lengths of
+ * its two arrows.
+ */
 const PIXELS_PER_POINT = 14;
 /** A sign is wider than high, so horizontal distance counts less in the length of an arrow. */
 const X_WEIGHT = 0.6;
@@ -137,7 +140,7 @@ function addLabels({ cards, arrows, centre }, sizes, space) {
 function besideSign(sign, arrow, { w, h }) {
   const outwards = angleOf(arrow[0], arrow[arrow.length - 1]) - Math.PI / 2;
   const [dx, dy] = [(sign.w + w) / 2 + 2 * CYCLE.gap, (sign.h + h) / 2 + CYCLE.gap];
-  // Inside the ring a label could be read as a part of the cycle's name.
+  // Try the outer side first: inside the ring, a label could be read as part of the cycle's name.
   return [outwards, outwards + Math.PI].flatMap((normal) =>
     CYCLE.labelOffsets.flatMap((offset) =>
       TURNS.map((turn) => {

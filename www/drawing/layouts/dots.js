@@ -79,7 +79,11 @@ function inGrid(count, area) {
   });
 }
 
-/** Largest first. A cohort is pale if a larger one has the same colour. @param {Space} space @returns {Cohort[]} */
+/**
+ * Groups the nodes by their newest entry, largest group first. A group is drawn pale if a larger one has the same
+ * colour.
+ * @param {Space} space @returns {Cohort[]}
+ */
 function cohortsOf({ frame, t }) {
   /** @type {Map<string, Omit<Cohort, "style">>} */
   const byEntry = new Map();
@@ -132,7 +136,8 @@ function addLegend({ scene, measurer, count, t }, cohorts, box) {
     const [{ y }, { size }] = [centreOf(box), FONT];
     let { x } = box;
     for (const { text, period, members, style } of cohorts) {
-      // A bare number means nothing to a reader, so it appears only where the text does not identify the cohort.
+      // A bare epoch number means nothing to a reader, so it is shown only where the entry's text does not identify the
+      // group of nodes.
       const isAmbiguous = !text || cohorts.some((other) => other.text === text && other.period !== period);
       const what = isAmbiguous && period > 0 ? `${text} (${period})`.trim() : text;
       const entry = t("stage.has", { what, count: members.length, of: count });

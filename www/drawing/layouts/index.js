@@ -16,7 +16,10 @@ export const LAZY_LAYOUTS = {
   versions: () => import("./schedule/schedule.js"),
 };
 
-/** The layouts that have arrived. @type {Partial<Record<string, import("./context.js").Layout>>} */
+/**
+ * The layouts that have finished loading, by arrangement.
+ * @type {Partial<Record<string, import("./context.js").Layout>>}
+ */
 export const loadedLayouts = {};
 
 /** @param {string} arrangement */
@@ -24,5 +27,5 @@ export async function loadLayout(arrangement) {
   loadedLayouts[arrangement] ??= (await LAZY_LAYOUTS[arrangement]?.())?.default;
 }
 
-/** For code that draws any step without waiting. */
+/** Loads all layouts and parts, for callers that must then draw any step synchronously. */
 export const loadAllLayouts = () => Promise.all([loadParts(), ...Object.keys(LAZY_LAYOUTS).map(loadLayout)]);

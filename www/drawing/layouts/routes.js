@@ -45,7 +45,7 @@ import { boxOf, withoutTop } from "./context.js";
 
 /** Multiples of the usual bend, tried in order when the usual route is blocked. */
 const DETOURS = [-1, 1, -2, 2, -3, 3, -4.2, 4.2, -5.5, 5.5, -7, 7, -9, 9];
-/** The last resort is to try each point of this grid as the control point. */
+/** The grid of control points for a route's curve, which are tried as a last resort. */
 const GRID = { columns: 13, rows: 11 };
 /** Offsets of a route's ends from the centre of a card, as fractions of half the card. */
 const END_OFFSET = { sideways: 0.2, forwards: 0.6, detour: 0.7 };
@@ -72,7 +72,10 @@ export const bent = (from, to, bend) => [
   to,
 ];
 
-/** Computes each route once. @param {Router} router @returns {Router} */
+/**
+ * Wraps a router so that each route is computed only once.
+ * @param {Router} router @returns {Router}
+ */
 export function cachedRouter(router) {
   const routes = new Map();
   return (from, to) => {
@@ -104,7 +107,11 @@ const obstaclesOf = (boxes, from, to) =>
     (box) => box !== boxOf(boxes, from) && box !== boxOf(boxes, to),
   );
 
-/** A client's route ends at its disc, unless the route would cross texts beside the disc. @type {(boxes: Boxes, port: number) => Rect} */
+/**
+ * Returns the box at which a route ends. For a client, this is its disc, unless the route would then cross the texts
+ * beside the disc.
+ * @type {(boxes: Boxes, port: number) => Rect}
+ */
 function endOf(boxes, port) {
   const client = boxes.clients[port - CLIENT_BASE];
   const endsAtDisc = client && (isStacked(client) || boxes.isNarrow);
@@ -209,7 +216,11 @@ function freeCurve(boxes, from, to) {
   return firstFit(conditions, (condition) => all.find(condition)) ?? simple[1];
 }
 
-/** The two directions start side by side, and vertical routes fan out. @type {(boxes: Boxes, a: Rect, b: Rect, bend: number) => Bezier} */
+/**
+ * Returns the default curve between two boxes. The curves of the two directions start side by side, and vertical routes
+ * fan out.
+ * @type {(boxes: Boxes, a: Rect, b: Rect, bend: number) => Bezier}
+ */
 function usualCurve({ isMirrored, stage }, a, b, bend) {
   const [start, end] = [centreOf(a), centreOf(b)];
   const [cos, sin] = [Math.cos(angleOf(start, end)), Math.sin(angleOf(start, end))];

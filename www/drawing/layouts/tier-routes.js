@@ -36,7 +36,8 @@ export function tierRouter(context, bands, hasPairFooter) {
 }
 
 /**
- * Curves between the cards of a long or narrow band are hard to follow, so each direction gets a line above the band.
+ * Routes a message between two cards of one tier along a line above the tier, one line per direction. Curves between
+ * the cards of a long or narrow tier are hard to follow.
  * @type {(context: Context, peers: Rect[], from: number, to: number) => Route | null}
  */
 function routeAbovePeers({ tiles, isNarrow, em }, peers, from, to) {
@@ -92,7 +93,8 @@ function routeFromAbove({ figure, tiles, clients, bounds, isNarrow, em }, band, 
 }
 
 /**
- * No label fits between two cards that fill a phone, so their routes pass below them. Clients go around these routes.
+ * Routes a message below two cards that fill the width of a phone, because no label fits between them. Clients' routes
+ * go around these routes.
  * @type {(context: Context, pair: Rect[], from: number, to: number) => Route | null}
  */
 function routeBelowPair({ tiles, clients, em }, pair, from, to) {

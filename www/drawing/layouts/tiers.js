@@ -37,7 +37,7 @@ function layout(space) {
     }))
     .filter(({ tiles }) => tiles.length > 0);
   if (tiers.length === 0) return null;
-  // A single column leaves space for the tiers of later steps.
+  // A lone column would leave empty space for the tiers of later steps, which a still picture never shows.
   const isSparse = space.isStill && tiers.length === 1;
   const prefersColumns = !space.isNarrow && !isSparse && partOf(figure, "track") && !figure.tiers.some(Boolean);
   return (
@@ -47,7 +47,8 @@ function layout(space) {
 }
 
 /**
- * On a phone, a row of clients moves above the first of a node's two roles, so that no request crosses the second.
+ * Lays out the tiers below the row of clients. This is used on a phone when each node has two roles, so that no request
+ * to the first role crosses the tier of the second.
  * @type {typeof inBands}
  */
 function belowClients(space, tiers, variant) {
@@ -97,7 +98,10 @@ function inColumns(space, tiers, em) {
   return addCardFigure(withoutCutTraces(createContext(space, { ...placement, clients })));
 }
 
-/** Cards shrink before a tier wraps, and a tier wraps before cards lose parts. @param {Space} space @returns {Iterable<Variant>} */
+/**
+ * Yields the layout variants, best first: cards shrink before a tier wraps, and a tier wraps before cards lose parts.
+ * @param {Space} space @returns {Iterable<Variant>}
+ */
 function* bandVariants({ figure, fontSizes, isNarrow, count }) {
   const needed = linesNeeded(figure.tiles);
   const fewer = range(needed + 2).map((dropped) => needed - dropped);
@@ -117,7 +121,7 @@ function* bandVariants({ figure, fontSizes, isNarrow, count }) {
 function gridOf({ bounds, canSeat, isNarrow }, variant) {
   const { em, isTight } = variant;
   const hasNamesBeside = !isTight && bounds.w >= TIERS.namesBesideFrom;
-  // Seated clients leave their column to the names.
+  // If clients are placed beside their nodes, the tier names can use the clients' column.
   const nameX = hasNamesBeside && canSeat ? STAGE.margin : bounds.x;
   const x = Math.max(bounds.x, nameX + (hasNamesBeside ? TIERS.nameWidthEm * em : 0));
   const w = bounds.x + bounds.w - x - (isNarrow ? 0 : TIERS.padding);
@@ -146,7 +150,8 @@ function measureBand({ figure, count, isNarrow, isStill }, { name, tiles: all },
 }
 
 /**
- * The use of the space below the last band: the names of groups, or the routes between two cards that fill a phone.
+ * Returns what the space below the last tier is used for: the names of groups, or the routes between two cards that
+ * fill the width of a phone.
  * @type {(space: Space, bands: Band[], grid: Grid) => "groups" | "narrowGroups" | "pair" | null}
  */
 function footerOf({ figure, bounds, isNarrow }, bands, { em, hasNamesBeside }) {
@@ -223,7 +228,7 @@ function parkedBox({ parked, y }, { x, w, em }, rank) {
 function nameBox({ bounds, isNarrow }, band, { em, nameX, hasNamesBeside }, hasOutlines) {
   const box = { x: nameX, y: band.y, w: (TIERS.nameWidthEm - 0.4) * em, h: TEXT.lineHeightEm * em };
   if (!hasNamesBeside) return { ...box, y: box.y - (hasOutlines ? (isNarrow ? 1.6 : 1.15) * em : 0) };
-  // The arrows of a column of clients come from the middle of the left edge.
+  // Keep the name away from the middle of the left edge, where the clients' arrows come from.
   return nameX === bounds.x && band.y > centreOf(bounds).y ? { ...box, y: band.y + band.h - box.h } : box;
 }
 
@@ -248,7 +253,11 @@ function groupStyle({ tiles, em }, footer) {
   return footer === "narrowGroups" ? { isStaggered: true, nameAnchor: below(6.1), overlapAnchor: below(1.5) } : {};
 }
 
-/** A message that was delivered before its link was cut would seem to cross the partition. @param {Context} context */
+/**
+ * Removes the arrows of past messages on links that are now cut. A message that was delivered before the cut would seem
+ * to cross the partition.
+ * @param {Context} context
+ */
 function withoutCutTraces(context) {
   const { figure, frame } = context;
   const traces = figure.traces.filter(

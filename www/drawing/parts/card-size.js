@@ -15,18 +15,26 @@ const isHeaderOnly = (part) => part.kind === "tally" && part.name === "" && part
 /** @param {Part} part */
 const linesOf = (part) => (part.kind === "table" ? part.capacity : Number(!isHeaderOnly(part)));
 
-/** A table counts as filled, so that its card does not grow with every row. @param {Part} part */
+/**
+ * Returns true if a part of a card has nothing to show. A table never counts as empty, so that its card does not grow
+ * with every row.
+ * @param {Part} part
+ */
 function isEmpty(part) {
   if (part.kind === "tally") return part.slots === 0;
   return (part.kind === "log" && part.entries.length === 0) || (part.kind === "track" && part.steps.length === 0);
 }
 
-/** Empty parts count too, so that no card moves when a part fills. @param {Tile[]} tiles */
+/**
+ * Returns the number of lines that the largest card needs for its parts. Empty parts count too, so that no card moves
+ * when a part fills.
+ * @param {Tile[]} tiles
+ */
 export const linesNeeded = (tiles) => Math.max(0, ...tiles.map(({ parts }) => sum(parts.map(linesOf))));
 
 /**
- * Divides a card's lines among its parts. Tables shrink first, then a tally moves into the header, and then the last
- * parts are dropped.
+ * Divides a card's lines among its parts. If they do not suffice, tables shrink first, then the vote count moves into
+ * the header, and then the last parts are dropped.
  * @param {Tile} tile
  * @param {number} available
  */

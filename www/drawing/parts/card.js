@@ -83,7 +83,10 @@ export function addOutline(context, node, box, { radius = CARD.radius, fill = "p
   }
 }
 
-/** Stands for a role that a node does not play. @type {(context: Context, tile: Tile, box: Rect) => void} */
+/**
+ * Draws a placeholder instead of a card, for a role that a node does not play.
+ * @type {(context: Context, tile: Tile, box: Rect) => void}
+ */
 function addPlaceholder({ scene, frame, small }, { node }, box) {
   scene.rect(box, { radius: CARD.radius, stroke: "line", lineWidth: 1.4, dash: DASH.dotted });
   scene.text(frame.nodes[node].name, centreOf(box), { size: small, colour: "soft", align: "center" });

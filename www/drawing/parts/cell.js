@@ -10,7 +10,10 @@ import { CELL, DASH } from "../sizes.js";
  * @typedef {{colour: number, state: CellState, outcome?: Outcome | null}} Cell
  */
 
-/** `colour` is the colour of the text. @type {Record<CellState | Outcome, Style & {colour?: Colour}>} */
+/**
+ * The style of a cell in each state. `colour` is the colour of its text.
+ * @type {Record<CellState | Outcome, Style & {colour?: Colour}>}
+ */
 const STYLES = {
   settled: {},
   locked: {},

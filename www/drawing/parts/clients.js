@@ -14,7 +14,8 @@ import { CARD, CLIENT } from "../sizes.js";
 const FONT_SIZE = { usual: 14, seated: 16 };
 
 /**
- * Once a client has sent a request, the uninvolved clients are hidden until the reader points at the stage.
+ * Draws the clients. Once any client has sent a request, the uninvolved clients are hidden until the pointer is over
+ * the stage.
  * @param {Context} context
  * @param {{showsAll?: boolean}} [options]
  */

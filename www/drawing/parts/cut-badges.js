@@ -16,7 +16,11 @@ const RADIUS = 8;
 const NAMED_MAX = 6;
 const LABEL_DISTANCE_MAX = 160;
 
-/** The endpoint with the most cut links gets the first badge, so that few badges cover all. @type {(context: Context, cuts: Link[]) => void} */
+/**
+ * Draws badges for the cut links. The node or client with the most cut links gets the first badge, so that few badges
+ * cover all links.
+ * @type {(context: Context, cuts: Link[]) => void}
+ */
 export function addCutBadges(context, cuts) {
   while (cuts.length > 0) {
     const counts = new Map();
@@ -31,7 +35,10 @@ export function addCutBadges(context, cuts) {
   }
 }
 
-/** Such as "A ↔ n2 n3, A → n1". @type {(context: Context, owner: number, receivers: number[], senders: number[]) => string} */
+/**
+ * Returns the text that lists the cut links of a node or client, such as "A ↔ n2 n3, A → n1".
+ * @type {(context: Context, owner: number, receivers: number[], senders: number[]) => string}
+ */
 function notation({ frame }, owner, receivers, senders) {
   const nameOf = (/** @type {number} */ end) => (frame.nodes[end] ?? frame.clients[end - CLIENT_BASE]).name;
   const directions = Object.entries({

@@ -16,11 +16,17 @@ import { lazyParts } from "./index.js";
 
 const MARK_RADIUS = 10;
 const NAMED_MAX = 4;
-/** A label that is farther from its lines seems to be about another node. */
+/**
+ * The maximum distance of a partition's label from its lines, in pixels. Further away, the label seems to be about
+ * another node.
+ */
 const LABEL_REACH = 24;
 export const ENCLOSURE_GAP = 6;
 
-/** A closed line from the top right corner. @param {import("../geometry.js").Rect} rect */
+/**
+ * Returns the outline of a rectangle as a closed polyline that starts at the top right corner.
+ * @param {import("../geometry.js").Rect} rect
+ */
 export const enclosure = ({ x, y, w, h }) => [
   { x: x + w, y },
   { x, y },
@@ -30,7 +36,7 @@ export const enclosure = ({ x, y, w, h }) => [
 ];
 
 /**
- * Splits the cuts into a partition and further links.
+ * Splits the cut links into those that form a partition and the remaining individual links.
  * @param {number[][]} cuts for each node, the nodes that it cannot reach
  * @returns {{sides: number[][], links: CutLink[]}} no sides unless all links between the sides are cut
  */
@@ -100,7 +106,7 @@ export function addCuts(
   /** @type {import("../label-box.js").LabelRequest} */
   const label = {
     key: "partition label",
-    // Its next position may be on the other side of a card, which a gliding label would cover.
+    // Do not animate the label: its next position may be on the other side of a card, which it would cover on the way.
     motion: "none",
     target,
     texts: textsOf(title),
@@ -116,7 +122,8 @@ export function addCuts(
     const rect = fitLabel(scene, label)?.rect;
     const isFar = rect && !lines.some((line) => crossesRect(line, inflate(rect, LABEL_REACH)));
     if (isFar) label.texts = [...textsOf(title + t("page.colon") + nodes), { title, text: nodes }];
-    // With several lines, two sides look like many.
+    // If the partition is drawn with several lines, its two sides look like many, so the label names the nodes of one
+    // side.
     else if (lines.length > 1 && minority.length > 1)
       label.texts.unshift({ title, text: t("stage.oneSide", { nodes }) }, { title, text: nodes });
   }

@@ -7,7 +7,10 @@ import { CARD, CLIENT } from "../sizes.js";
 
 /** @import { Context } from "../layouts/context.js" */
 
-/** Puts the nodes and clients first in the tab order. @param {Context} context */
+/**
+ * Adds a button area for each node and client. These come first in the tab order.
+ * @param {Context} context
+ */
 export function addButtons(context) {
   const { scene, clients, count } = context;
   /** @type {(box: import("../geometry.js").Rect, min: {w: number, h: number}, endpoint: number) => Omit<import("../scene.js").Control, "target">} */

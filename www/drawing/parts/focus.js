@@ -1,5 +1,6 @@
-// Decides which messages stand out. A paused picture shows its caption: the message that the step delivered or lost,
-// and the messages that the step sent. Other messages recede, and lose their labels in a crowd.
+// Decides which messages stand out. A paused picture illustrates its caption by emphasising the message that the step
+// delivered or lost, and the messages that the step sent. Other messages are faded, and lose their labels if there are
+// many.
 
 import { flightsAt } from "../flights.js";
 
@@ -9,16 +10,23 @@ import { flightsAt } from "../flights.js";
  * @import { Input, Space } from "../layouts/context.js"
  */
 
-/** A paused picture with more messages is a crowd. */
+/** The maximum number of messages in a paused picture before it counts as crowded. */
 const UNCROWDED_MAX = { wide: 6, narrow: 3 };
 
 /** True for the message that the present step delivered or lost. @param {Trace} trace */
 export const isOfPresentStep = ({ label }) => label.priority === "required";
 
-/** Always false during playback, where the emphasis would flicker. @type {(input: Input, flight: Flight) => boolean} */
+/**
+ * Returns true for a message that the current step sent. Always false during playback, where the emphasis would
+ * flicker.
+ * @type {(input: Input, flight: Flight) => boolean}
+ */
 export const isJustSent = ({ frame, isPlaying }, { sentIndex }) => !isPlaying && sentIndex === frame.cursor.index;
 
-/** At its own step, an author's note replaces the sentence. @param {Input} input */
+/**
+ * Returns true if the current step has a note from the scenario's author, which then replaces the generated caption.
+ * @param {Input} input
+ */
 const isAtNote = ({ frame }) => frame.note?.index === frame.cursor.index;
 
 /** True for a message that is drawn small and without a label. @type {(input: Input, flight: Flight) => boolean} */
@@ -44,7 +52,10 @@ export const linksOfStep = (input) =>
       ]
     : [];
 
-/** The changes to each message's usual appearance. @param {Space} space @returns {(flight: Flight) => Emphasis} */
+/**
+ * Decides how each message in flight is emphasised or faded, compared with its usual appearance.
+ * @param {Space} space @returns {(flight: Flight) => Emphasis}
+ */
 export function emphasisOf(space) {
   const { frame, figure, isPlaying, isManual, isNarrow, labelOf } = space;
   if (isPlaying || isManual) return () => ({});

@@ -49,7 +49,8 @@ export function addGroups(context, style) {
     return polygons.map((points) => [...points, points[0]]);
   });
   const paths = [...(style.avoid ?? []), ...outlines];
-  // In a still, a name may move further to keep off a line, so each line counts three times.
+  // In a still picture, a group's name may move further to avoid a line, so each line is listed three times to triple
+  // its penalty.
   const avoid = context.isStill ? [...paths, ...paths, ...paths] : paths;
   if (groups.length === 2) addOverlap(context, groups, { ...style, avoid });
   for (const [index, { id, name: title, note: text, members, ink }] of groups.entries()) {
@@ -80,7 +81,10 @@ const centredStyle = ({ small, em, isNarrow }) => ({
   wrap: [NOTE.centredWidthEm, ...NOTE.widthsEm].map((width) => width * small),
 });
 
-/** Emphasises the cards in both of two groups. @type {(context: Context, groups: ReturnType<typeof colouredGroups>, style: GroupStyle) => void} */
+/**
+ * Emphasises the cards that belong to both of two groups, such as the intersection of two quorums.
+ * @type {(context: Context, groups: ReturnType<typeof colouredGroups>, style: GroupStyle) => void}
+ */
 function addOverlap(context, [first, second], { overlapAnchor, isStaggered, avoid }) {
   const { scene, tiles, t } = context;
   const shared = first.members.filter((tile) => second.members.includes(tile));
@@ -88,7 +92,7 @@ function addOverlap(context, [first, second], { overlapAnchor, isStaggered, avoi
     for (const tile of shared)
       scene.rect(tiles[tile], { radius: CARD.radius, stroke: "ink", lineWidth: isStaggered ? 3 : 7 });
   });
-  // An open group is no quorum yet.
+  // A group that is still collecting members (`isOpen`) is not a quorum yet.
   if (shared.length !== 1 || (!second.overlap && (first.isOpen || second.isOpen))) return;
   const remark = second.overlap ?? { title: t("stage.inBoth"), text: "" };
   const [card, kept] = [tiles[shared[0]], overlapAnchor?.(shared[0])];

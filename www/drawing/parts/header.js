@@ -54,14 +54,22 @@ export function addHeader(context, tile, box, options = {}) {
   addStatus(context, header, statusLine);
 }
 
-/** A figure about timers enlarges the timers, and the crown of the winner. @type {(context: Context, tile: Tile, box: Rect) => Header["emblem"]} */
+/**
+ * Returns the large emblem of a card's header, if any. In a figure about timers, this is the node's timer, or a crown
+ * for the leader.
+ * @type {(context: Context, tile: Tile, box: Rect) => Header["emblem"]}
+ */
 function emblemOf({ figure, frame, em }, tile, { w, h }) {
   if (!partOf(figure, "race") || w < 10.4 * em || h < CARD.twoRowHeaderEm * em) return undefined;
   if (tile.isLeader) return w >= 14 * em ? "crown" : undefined;
   return nextTimer(frame.nodes[tile.node]) && "timer";
 }
 
-/** A narrow, high header has a third line for the chip. @type {(box: Rect, em: number, header: Header) => Line[]} */
+/**
+ * Divides a header into lines. A narrow, tall header has a third line for the chip (the badge with the epoch or a
+ * value).
+ * @type {(box: Rect, em: number, header: Header) => Line[]}
+ */
 function linesOf(box, em, { emblem }) {
   const padding = box.w < 7 * em ? 6 : CARD.paddingEm * em;
   const [left, right] = [box.x + padding + (emblem ? 2.5 * em : 0), box.x + box.w - padding];
@@ -116,7 +124,10 @@ function addIcons({ scene, em }, { tile, node, colour, isInverted, emblem }, lin
   if (node.clockRate !== NORMAL_CLOCK_RATE) add("clock");
 }
 
-/** The alternatives for a period, such as "term 3" and "T3". @type {(context: Pick<Context, "descriptor">, period: number) => string[]} */
+/**
+ * Returns the candidate texts for an epoch, such as "term 3" and "T3".
+ * @type {(context: Pick<Context, "descriptor">, period: number) => string[]}
+ */
 export const periodTexts = ({ descriptor }, period) =>
   descriptor.period
     ? [`${descriptor.period} ${period}`, `${(descriptor.letter ?? descriptor.period[0]).toUpperCase()}${period}`]
@@ -130,7 +141,7 @@ function addChip(context, { tile: { chip }, isFlat, outcome }, line, hasOwnLine)
     chip.kind === "text" ? chip : { texts: periodTexts(context, chip.period), colour: chip.period };
   const widthOf = (/** @type {string} */ text) => measurer.width(text, { size }) + 2 * CARD.chipPadding;
   const available = line.right - line.left - (hasOwnLine ? 0 : CELL.gap);
-  // On a shared line, only the shortest alternative may crowd out the status.
+  // If the chip shares a line with the status, only its shortest text may take the status's space.
   const text = texts.find(
     (text, index) => widthOf(text) <= available - (isFlat && index < texts.length - 1 ? 5 * em : 0),
   );
@@ -157,14 +168,18 @@ function addCountOrTimer(context, { tile, node, tally, colour, isInverted, emble
   const { isNext, isHovered, isSelected } = focusOf(context, tile.node);
   const { index, length } = context.frame.cursor;
   const isUsersTurn = context.isInteractive && index === length;
-  // Within a manual recording, a timer matters only if it fires next or the reader looks at its node.
+  // When a manually scheduled run is replayed, a timer is shown only if it fires next or its node is hovered or
+  // selected.
   const isRelevant = isNext || (!hidesTimer && (!isManual || isUsersTurn || isHovered || isSelected));
   if (!isRelevant || !isWide || emblem || !nextTimer(node)) return;
   addTimer(context, tile, { x: line.right - em / 2, y: line.y + 1 }, 0.45 * em, isInverted ? colour : "client");
   line.right -= em + CELL.gap;
 }
 
-/** The alternatives for a node's status; a fault replaces the protocol's text. @type {(context: Context, tile: Tile) => string[]} */
+/**
+ * Returns the candidate texts for a node's status. A fault replaces the protocol's own text.
+ * @type {(context: Context, tile: Tile) => string[]}
+ */
 export function statusTexts({ frame, t }, { node, status: texts }) {
   const { status, clockRate } = frame.nodes[node];
   if (status === "down") return [t("node.down")];
@@ -180,7 +195,7 @@ function addStatus(context, { tile, node, isInverted }, { left, right, y }) {
   const style = isDown ? { size, weight: 700, colour: "bad" } : { size, colour: isInverted ? "bg" : "soft" };
   const texts = statusTexts(context, tile);
   const maxWidth = right - left;
-  // A few letters of a status would only be a riddle.
+  // A status truncated to a few letters would be unintelligible.
   if (!measurer.firstFitting(texts, style, maxWidth) && (isDown || maxWidth < 5 * size)) return;
   scene.group({ key: "status", role: "status" }, () => scene.text(texts, { x: left, y }, { ...style, maxWidth }));
 }

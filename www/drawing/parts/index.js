@@ -1,6 +1,9 @@
 // Loads the parts of lazy-parts.js for the figures that have them.
 
-/** Undefined until `loadParts` has finished. @type {typeof import("./lazy-parts.js").default | undefined} */
+/**
+ * The drawing functions that are loaded on demand. Undefined until `loadParts` has finished.
+ * @type {typeof import("./lazy-parts.js").default | undefined}
+ */
 export let lazyParts;
 
 export async function loadParts() {
@@ -9,7 +12,7 @@ export async function loadParts() {
 
 /** @param {import("../../../crates/web/types/picture.js").Picture} figure @param {number[][]} cuts */
 export const needsLazyParts = (figure, cuts) =>
-  // A line is drawn only between sides of two nodes or more.
+  // Partition lines are needed only between sides that each have at least two nodes.
   cuts.filter((unreached) => unreached.length > 1).length > 3 ||
   figure.hasGroups ||
   figure.clientCuts.length > 0 ||

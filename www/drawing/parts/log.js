@@ -1,4 +1,4 @@
-// The end of a log on a card, after the number of entries that do not fit.
+// Draws the last entries of a log on a card, preceded by the number of earlier entries that do not fit.
 
 import { centreOf, clamp, sum } from "../geometry.js";
 import { CELL } from "../sizes.js";

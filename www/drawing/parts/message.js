@@ -72,7 +72,10 @@ export function pillStyle({ small, em, width, isNarrow }) {
 export const aheadStyle = ({ isPlaying, count }, dash = DASH.ahead) =>
   isPlaying && count > DOTTED_NODES_MAX ? { lineWidth: 0.7, opacity: 0.6 } : { dash };
 
-/** A phone has no width to spare beside a label. @param {Context} context */
+/**
+ * Returns the margin between a label and the side of the stage. It is minimal on a phone, which has no width to spare.
+ * @param {Context} context
+ */
 export const sideMargin = ({ isNarrow }) => (isNarrow ? 1 : STAGE.narrowMargin);
 
 /** @param {Flight} flight @returns {import("../scene.js").GroupOptions} */
@@ -91,7 +94,8 @@ export function bodyStyle({ lost, dead, opacity }, { fill, stroke, isMuted }) {
 }
 
 /**
- * Adds a message with its label. The next message leaves its route if it must, or else moves into the caption.
+ * Adds a message with its label. If its route has no room, the message to be delivered next is placed off its route, or
+ * else named in the caption.
  * @param {Context} context
  * @param {SceneBuilder} scene
  * @param {Flight} flight
@@ -117,7 +121,8 @@ export function addPill(context, scene, flight, message, { point, positions, avo
     positions,
     avoid,
     gap: MESSAGE_SIZE.gap,
-    // The ring stays on the stage, unless the layout has already squeezed the label to make it fit.
+    // Leave room for the highlight ring around the label, unless the layout has already squeezed the label to make it
+    // fit.
     sideMargin: sideMargin(context) + ((isWanted || isNext) && !message.style ? MESSAGE_SIZE.ring : 0),
     displaces: true,
     ...(isWanted && { anchor: rectAround(point), maxDistance: (message.isJustSent ? 10 : 5) * em }),

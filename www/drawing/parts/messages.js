@@ -123,7 +123,8 @@ export function addMessages(context, network, options = {}) {
 }
 
 /**
- * The bold routes of other kinds of message in a paused timed run. A label on two such routes could belong to either.
+ * Returns the bold routes of other kinds of message in a paused timed run, which a message's label should avoid. A
+ * label on two such routes could belong to either.
  * @type {(context: Context, network: Network, stepLinks: Link[], flight: Flight) => Point[][]}
  */
 function rivalPaths({ isPlaying, isManual }, { active, routeOf }, stepLinks, flight) {
@@ -147,7 +148,8 @@ function formQueues(travellers) {
 }
 
 /**
- * The fractions between which a message keeps its position in its queue. Outside them it would seem to overtake.
+ * Returns the range of its route, as fractions, in which a message keeps its position in its link's queue. Outside that
+ * range it would seem to overtake another message.
  * @param {Traveller} traveller
  * @returns {[number, number]}
  */
@@ -269,7 +271,7 @@ function addPoints({ next, selection, hover }, scene, flights, routeOf) {
 }
 
 /**
- * The fraction of a cut link's path at which the path first meets a barrier.
+ * Returns the fraction of a cut link's path at which the path first meets a partition line (`barriers`).
  * @type {(context: Context, link: {from: number, to: number}, points: Point[], barriers: Point[][]) => number | undefined}
  */
 export function barrierStop({ frame }, { from, to }, points, barriers) {

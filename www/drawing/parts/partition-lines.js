@@ -1,5 +1,5 @@
-// The lines between the sides of a partition. A line runs where the nearest box changes its side, and is traced by
-// marching squares.
+// Computes the lines between the sides of a partition. A line runs through the points that are equally near to boxes of
+// different sides, and is traced by marching squares.
 
 import { between, gapBetween, range, rectAround } from "../geometry.js";
 import { PARTITION } from "../sizes.js";
@@ -11,7 +11,10 @@ import { memoize } from "../variants.js";
  * @typedef {{point: Point, neighbours: Crossing[]}} Crossing a point at which a line crosses an edge of the grid
  */
 
-/** Each line runs from left to right. @type {(boxes: Box[], bounds: Rect) => Point[][]} */
+/**
+ * Returns the polylines that separate the sides of a partition, each running from left to right.
+ * @type {(boxes: Box[], bounds: Rect) => Point[][]}
+ */
 export const partitionLines = memoize((boxes, bounds) => joinCrossings(findCrossings(boxes, bounds)));
 
 /** @param {Box[]} boxes @param {Rect} bounds */
@@ -63,7 +66,11 @@ function findCrossings(boxes, { x, y, w, h }) {
   return [...crossings.values()];
 }
 
-/** Open lines are followed from an end, so the crossings that remain afterwards form loops. @param {Crossing[]} crossings */
+/**
+ * Joins the points that marching squares found into polylines. Open lines are followed first, from one end, so the
+ * points that remain afterwards form loops.
+ * @param {Crossing[]} crossings
+ */
 function joinCrossings(crossings) {
   const remaining = new Set(crossings.sort((a, b) => a.neighbours.length - b.neighbours.length));
   const lines = [];

@@ -51,7 +51,8 @@ function addBars(context, { timers, marks, frozenMs }, area, nameSize) {
     const xAt = (/** @type {number} */ ms) => left + (clamp(ms, armedMs, dueMs) - armedMs) * scale;
     const barUntil = (/** @type {number} */ ms) => ({ x: left, y: y - h / 2, w: xAt(ms) - left, h });
     const end = xAt(dueMs);
-    // A finished race shows timers that have since been reset. A phone's bars are too thin for a finger.
+    // No button if the bar shows a timer that has since been reset, or on a phone, where the bars are too thin for a
+    // finger.
     if (!isNarrow && nextTimer(frame.nodes[node])?.dueMs === dueMs)
       addTimerButton(context, `race ${node}`, node, barUntil(dueMs));
     moving.push((scene, { nowMs }) =>
@@ -80,7 +81,10 @@ function addBars(context, { timers, marks, frozenMs }, area, nameSize) {
   });
 }
 
-/** Explains the stopwatch of one card that has no parts below its header. @param {Context} context @param {number} node */
+/**
+ * Adds a label that explains the timer icon of one card, if the card has no parts below its header.
+ * @param {Context} context @param {number} node
+ */
 export function addTimerName({ scene, frame, figure, tiles, em, small, t }, node) {
   const [timer, box] = [nextTimer(frame.nodes[node]), tiles[node]];
   if (!timer || figure.tiles[node].isLeader || box.h > CARD.threeRowHeaderEm * em || box.w < 10.4 * em) return;

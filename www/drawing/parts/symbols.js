@@ -10,7 +10,7 @@ import { LAYER } from "../scene.js";
 
 /** The corners of a crown, in tenths of its width. */
 const CROWN = { x: [-4, -5, -2, 0, 2, 5, 4], y: [4, -3, 0, -4, 0, -3, 4] };
-/** A stopwatch moves in steps, so that a saved replay stores few distinct shapes. */
+/** The number of positions of the timer icon's hand. With few positions, a saved replay stores few distinct shapes. */
 const STOPWATCH_STEPS = 16;
 const MIN_BUTTON = 24;
 

@@ -17,7 +17,7 @@ export function addTable(context, table, box, lines) {
   const gap = box.h / lines > 28 ? CELL.gap + 2 : CELL.gap;
   const pitch = (box.h + gap) / lines;
   const rows = table.rows.slice(-table.capacity);
-  // If not all rows fit, present values come before lost ones.
+  // If not all rows fit, values that still exist come before lost ones.
   if (rows.length > lines) rows.sort((a, b) => Number(a.state === "gone") - Number(b.state === "gone"));
   rows.slice(0, lines).forEach((row, index) => {
     const rect = { ...box, y: box.y + index * pitch, h: pitch - gap };

@@ -30,7 +30,7 @@ export function addTally({ scene, measurer, frame, small: size, t }, tally, box)
   const named = Math.max(count + missing > 4 ? 0 : box.h, measurer.width("n9", bold) + 5) + (isWide ? 3 : 1);
   const [long, short] = [t("stage.of", { count, of: slots }), `${count}/${slots}`];
   const widthOf = (/** @type {string} */ text) => (text ? measurer.width(text, bold) + 2 * CELL.gap : 0);
-  // The empty slots shrink first, then the count is dropped, and the names go last.
+  // To fit, the empty slots shrink first, then the count is dropped, and only then the voters' names.
   const variants = [0.85 * named, SLOT.compact].flatMap((slot) => [long, short].map((text) => ({ text, slot })));
   const fitting = [...variants, { text: "", slot: SLOT.compact }].find(
     ({ text, slot }) => voters.length === count && count * named + missing * slot + widthOf(text) <= available,

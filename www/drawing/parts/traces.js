@@ -32,12 +32,15 @@ import { positionsOnRoute } from "./route-labels.js";
  * @typedef {Trace & Line & {points: Point[]}} RoutedTrace
  */
 
-/** The most messages and past traces in one picture. */
+/** The maximum number of messages in flight plus arrows of past messages in one picture. */
 const LINES_MAX = { wide: 6, narrow: 4 };
 const CARD_GAP = 5;
 /** A lost or blocked trace ends at this fraction of its route. */
 const SHORT_END = 0.85;
-/** On a long route, a greater distance from the end would put the cross beside another node. */
+/**
+ * The maximum distance in pixels between a lost message's cross and the end of its route. On a long route, a greater
+ * distance would put the cross beside another node.
+ */
 const SHORTFALL_MAX = 40;
 const CROSS_SIZE = 26;
 const BARRIER_LENGTH = 28;
@@ -58,7 +61,11 @@ function styleOf(trace) {
   return isOfPresentStep(trace) ? { stroke: style.stroke === "soft" ? "ink" : style.stroke, lineWidth: 2.6 } : style;
 }
 
-/** The present step's trace comes first. It would flicker during playback. @type {(context: Context, traces: Trace[]) => Trace[]} */
+/**
+ * Moves the arrow of the current step's message to the front of the list. During playback it is left out, because it
+ * would flicker.
+ * @type {(context: Context, traces: Trace[]) => Trace[]}
+ */
 function presentFirst({ isPlaying }, traces) {
   const [present, others] = [traces.find(isOfPresentStep), traces.filter((trace) => !isOfPresentStep(trace))];
   if (!present || isPlaying) return others;
@@ -79,7 +86,10 @@ const endsShort = ({ kind, from }) => kind === "lost" || (kind === "blocked" && 
 const isMereLink = ({ label, kind, to }, isNarrow) =>
   (label.texts.length === 0 || kind === "blocked") && (isNarrow || to >= CLIENT_BASE);
 
-/** A seated client stays connected to the node that answered. @param {Context} context @returns {Trace[]} */
+/**
+ * Returns the arrows that keep a client, when it is placed beside the nodes, connected to the node that answered it.
+ * @param {Context} context @returns {Trace[]}
+ */
 function answerTraces({ frame, figure, clients }) {
   return frame.clients.flatMap(({ open, last, contact }, client) => {
     if (open || !last?.outcome || !clients[client]?.isSeated || figure.clients[client]?.isBystander) return [];
@@ -113,9 +123,11 @@ export function visibleTraces(context, network, traces = context.figure.traces) 
   const clutters = (trace) => {
     const { from, to, kind, route, ports } = trace;
     if (from === to || (budget <= 0 && isPast(trace))) return true;
-    // An earlier message would be taken for the message that the caption names. A numbered step has its own order.
+    // An earlier message would be mistaken for the one that the caption names. An arrow with a step number is exempt,
+    // since the number shows its order.
     if (isAboutStep(context) && (kind === "lost" || (kind === "delivered" && !trace.step))) return true;
-    // On a permanent arrow, such as a chain's link, a trace is only a label and would look like a message in flight.
+    // On a permanent arrow, such as a chain's link, a past message shows only as a label and would look like a message
+    // in flight.
     if (route.isDrawn && kind === "delivered" && network.active.length > 0) return true;
     if (lostRoutes.includes(route) || (route.isDetour && isMereLink(trace, isNarrow))) return true;
     const others = tiles.filter((_, tile) => !ports.includes(tile) && !figure.tiles[tile]?.isUnused);
@@ -143,7 +155,7 @@ export function visibleTraces(context, network, traces = context.figure.traces) 
 function clashes(trace, line) {
   const [from, to] = trace.ports;
   if (line.route === trace.route) return true;
-  // On a shared segment, a trace would be mistaken for the message.
+  // On a segment that two routes share, the arrow of a past message would be mistaken for the message in flight.
   if (trace.route.labelRange && line.route.labelRange && line.isNews) return isPast(trace) || trace.kind === "waiting";
   if (from >= CLIENT_BASE || trace.kind === "waiting") return line.ports.includes(Math.max(from, to));
   // A request is no longer of interest once its reply is in flight.
@@ -157,7 +169,7 @@ function clashes(trace, line) {
 }
 
 /**
- * Call after `addMessages`, so that the labels of earlier steps yield to messages.
+ * Draws the arrows of past messages. Call this after `addMessages`, so that messages in flight get their labels first.
  * @type {(context: Context, traces: RoutedTrace[], barriers: Point[][]) => void}
  */
 export function addTraces(context, traces, barriers) {
@@ -202,7 +214,7 @@ function labelOf(context, trace, stop) {
   const { route, label } = trace;
   const { stroke } = styleOf(trace);
   const step = trace.step ?? context.figure.kinds[trace.messageKind ?? -1]?.step;
-  // A numbered step is the subject of its figure, so its text is not greyed.
+  // An arrow with a step number is the subject of its figure, so its text is not greyed.
   const colour = step && stroke === "soft" ? "ink" : stroke;
   const [min, max] = route.labelRange ?? [0, 1];
   const middle = stop ?? (min + max) / 2;
@@ -211,7 +223,8 @@ function labelOf(context, trace, stop) {
   const spills = emphasis || (route.maySpill && endsShort(trace));
   return {
     ...label,
-    // The present step's label leaves a full route, but never moves into the caption, which already has its text.
+    // The current step's label may be placed off a crowded route, but never moves into the caption, which already has
+    // its text.
     ...(emphasis && {
       priority: "normal",
       displaces: true,

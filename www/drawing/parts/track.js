@@ -12,7 +12,10 @@ import { addStrikethrough } from "./value-marks.js";
  * @import { Colour, Style } from "../scene.js"
  */
 
-/** `colour` is the colour of the text. @type {Record<StepState, Style & {colour: Colour}>} */
+/**
+ * The style of a protocol step's chevron in each state. `colour` is the colour of its text.
+ * @type {Record<StepState, Style & {colour: Colour}>}
+ */
 const STYLES = {
   done: { fill: "t3", colour: "ink" },
   failed: { fill: "bad", fillOpacity: 0.14, stroke: "bad", lineWidth: 1.4, colour: "bad" },
@@ -25,14 +28,20 @@ const STYLES = {
 /** @param {Step} step */
 const isCurrent = ({ state }) => state === "current" || state === "stuck";
 
-/** The figure's own track, above the nodes. @param {Context} context */
+/**
+ * Draws the figure's track (the protocol's steps as chevrons) above the nodes.
+ * @param {Context} context
+ */
 export function addBanner(context) {
   const { scene, banner } = context;
   const track = partOf(context.figure, "track");
   if (track && banner) scene.group({ key: "banner", role: "track" }, () => addTrack(context, track, banner));
 }
 
-/** In a narrow box, the steps furthest from the current step lose their texts. @type {(context: Context, track: Track, box: Rect) => void} */
+/**
+ * Draws the steps of a protocol as chevrons. In a narrow box, the steps furthest from the current one lose their texts.
+ * @type {(context: Context, track: Track, box: Rect) => void}
+ */
 export function addTrack(context, track, box) {
   const { scene, measurer, small: size } = context;
   const steps = track.steps.map((step) => ({ ...step, weight: isCurrent(step) || box.h >= 3 * size ? 700 : 400 }));

@@ -1,4 +1,5 @@
-// Marks on a value: a padlock, or a line through it. The first load needs neither.
+// Draws marks on a value: a padlock, or a line through it. They have their own module because the initial page load
+// needs neither.
 
 /**
  * @import { Point } from "../geometry.js"

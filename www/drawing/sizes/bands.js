@@ -1,7 +1,9 @@
-// The sizes of bands, schedules and Why, in the units of ../sizes.js.
+// The sizes of the bands figure, of transaction schedules and of "Why did it break?", in the units of ../sizes.js.
 
 export const BANDS = {
-  /** A wide figure has the name of a run beside its lanes, and the others above. */
+  /**
+   * The layout variants by width. A wide figure has each run's name beside its lanes; narrower ones have it above them.
+   */
   variants: [
     { minWidth: 860, isWide: true, minFont: 14, maxFont: 19, heading: 0, leftEm: 20, right: 14 },
     { minWidth: 560, isWide: false, minFont: 14, maxFont: 14, heading: 26, leftEm: 2.3, right: 8 },
@@ -36,7 +38,7 @@ export const BANDS = {
   minArrow: 20,
 };
 
-/** A comparison: the bands with measures. */
+/** The sizes of the bands figure when it compares two protocols and shows measurements. */
 export const MEASURED = {
   variants: [
     { minWidth: 1000, isWide: true, minFont: 14, maxFont: 15, heading: 0, leftEm: 16.6, right: 300 },
@@ -68,7 +70,7 @@ export const WHY = {
   noteGap: 2,
   headWidthEm: 2.8,
   headGap: 10,
-  /** Distances need a higher chart than the shares alone. */
+  /** The sizes of the chart of failure percentages. It is taller if it also shows distances to a violation. */
   curve: { height: 50, heightWithDistances: 64, above: 20, below: 10, dot: 4 },
   axisHeight: 24,
   epochThickness: 12,

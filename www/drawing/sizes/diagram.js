@@ -9,11 +9,14 @@ export const VIEWPORT = {
   minZoom: 0.05,
   maxZoom: 12,
   padding: 14,
-  /** Steps this far outside the window are read too, because their messages may cross the window. */
+  /** Steps up to this many pixels outside the window are read too, because their messages may cross the window. */
   overscan: 420,
   /** A playhead this near to a side scrolls the window. */
   edge: 26,
-  /** Fractions of the width: the length of a short run, and the position of a playhead that is followed. */
+  /**
+   * The fraction of the width that a short run is zoomed to fill. The next value is the position of the playhead while
+   * the window follows it, also as a fraction of the width.
+   */
   fitFraction: 0.92,
   followAt: 0.74,
   /** The fraction of the remaining distance that is scrolled per frame. */
@@ -39,19 +42,19 @@ export const DIAGRAM = {
   stampOffset: 5,
   hoverDistance: 7,
   hoverRadius: 9,
-  /** The width of a step from which each detail is shown. */
+  /** For each kind of detail, the minimum width of a step at which it is drawn. */
   detail: { marks: 1.2, arrowheads: 2.5, labels: 6, wideLabels: 12 },
   message: {
-    /** Budgets for the total length of all lines. */
+    /** Limits on the total length of all message lines in pixels, which bound the cost of painting. */
     maxLength: 100_000,
     maxDottedLength: 15_000,
-    /** A message in flight has a visible length, and touches neither lane with its end. */
+    /** The minimum visible length of a message in flight. Its end touches neither lane. */
     stub: 4,
     minProgress: 0.06,
     maxProgress: 0.9,
-    /** The height of a message to its own sender, in lanes. */
+    /** The height of the arch of a message from a node to itself, in distances between lanes. */
     arch: 0.4,
-    /** The greatest width of a pill, in widths of its arrow. */
+    /** The maximum width of a message's label, as a multiple of its arrow's width. */
     overhang: 1.43,
     wideOverhang: 1.85,
     fractions: [0.5, 0.36, 0.64, 0.24, 0.76],
@@ -82,7 +85,7 @@ export const CYCLE = {
   cardGap: 5,
   tipGap: 10,
   lineWidth: 2.6,
-  /** A sign stands this far before the middle of its arrow, to balance the arrowhead. */
+  /** The sign on an arrow is placed this far before the arrow's middle, to balance the arrowhead. */
   signSetback: 3,
   /** Space around the arrows for signs and labels. */
   marginX: 50,

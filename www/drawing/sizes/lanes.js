@@ -17,7 +17,7 @@ export const LANES = {
 export const LANE_HEAD = {
   margin: 8,
   gap: 5,
-  /** The widths of a head. */
+  /** The widths of the card at the start of a lane. */
   wideEm: 9.2,
   slimEm: 6.6,
   phoneEm: 7.5,
@@ -29,7 +29,7 @@ export const LANE_HEAD = {
   slimBelow: 900,
   /** The space of a client's lane, as a fraction of a node's. */
   clientShare: 0.62,
-  /** From this many idle lanes on, they close up. */
+  /** The minimum number of idle lanes at which they are moved closer together. */
   minIdle: 3,
   phoneClient: 36,
   minClientPitch: 21,
@@ -81,7 +81,10 @@ export const LIVE_AXIS = {
   /** The fraction of the lanes that lies after the last step, for the messages in flight. */
   ahead: 0.2,
   stepEm: 1,
-  /** The last `recentSteps` have their full distances. Each earlier step shrinks by `decay`, down to `minWeight`. */
+  /**
+   * The last `recentSteps` steps keep their full spacing. The spacing of each earlier step shrinks by the factor
+   * `decay`, down to `minWeight`.
+   */
   recentSteps: 6,
   decay: 0.92,
   minWeight: 0.3,
@@ -112,7 +115,10 @@ export const STAMP = {
   liveSideRoom: 1.5,
   rulerShifts: [0, -0.1, 0.1, -0.25, 0.25],
   laneShifts: [0, 0.2, -0.2, 0.45, -0.45],
-  /** With more stamps, boxes stay small and heads become slim. */
+  /**
+   * With more stamps (state labels) than this, their boxes stay small and the cards at the start of the lanes become
+   * slim.
+   */
   many: 20,
   maxRepeatedNotes: 12,
 };
@@ -176,7 +182,7 @@ export const LANE_ARROW = {
   liveStart: 0.45,
   fan: [0.55, 0.7, 0.85, 1],
   cutSamples: 40,
-  /** Numbers of messages, above which the level of detail drops. */
+  /** Thresholds on the number of messages, above which the level of detail drops. */
   maxCalm: { wide: 12, narrow: 6 },
   crowd: 36,
   maxThick: 16,
@@ -201,7 +207,7 @@ export const PHASE = {
   ellipsisEm: 1.7,
   crowd: 12,
   smallCrowd: 8,
-  /** The opacity of receded arrows: their share of `total`, within limits. */
+  /** The opacity of arrows drawn as hairlines: `total` divided by their number, clamped between `min` and `max`. */
   hairlines: { total: 9, min: 0.2, max: 0.5 },
   minArrowEm: 2.4,
   minVerticalArrowEm: 1.7,

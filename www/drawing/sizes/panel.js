@@ -38,7 +38,7 @@ export const HASH_RING = {
   /** The angles between a key and its label, in turns, best first. */
   keyTurns: [0, 0.04, -0.04, 0.08, -0.08, 0.14, -0.14],
   halfBandEm: 0.95,
-  /** The dashes of a former owner lie in this margin around the band. */
+  /** The margin around the hash ring, which holds the dashes that mark a range's former owner. */
   margin: 10,
   dashWidth: 7,
   arrowInset: 9,

@@ -21,11 +21,14 @@ export const ROWS = {
   },
   marginEm: 14.2,
   footerEm: { usual: 3.4, narrow: 8.3 },
-  /** On the right of rows with results, for short notes. */
+  /** The space for short notes on the right of rows that show a result. */
   resultSide: 160,
   bottomPadding: 4,
   headingsEm: 3.4,
-  /** The names of marks stand this far above the rows, and may reach this far over the headers. */
+  /**
+   * The labels of marks such as the commit index are this far above the rows, and may extend this far over the row
+   * headers.
+   */
   markLineEm: 2.6,
   markOverhangEm: 5,
   facing: { maxWidthEm: 66, gapEm: 8, gapShare: 0.23 },
@@ -49,7 +52,7 @@ export const ROWS_COLUMN = {
   measuredEntries: 12,
   foldEm: 3.6,
   goodFoldScale: 1.15,
-  /** A fold of this many entries is twice as wide. */
+  /** A column that collapses at least this many entries is twice as wide. */
   longFold: 12,
   /** A column is wider if it also holds a replaced entry. */
   replacedScale: 1.9,
@@ -68,12 +71,15 @@ export const ROWS_ENTRY = {
   fontsEm: [2, 1.25, 1],
   valueHeightEm: 1.45,
   valuePitchEm: 1.2,
-  /** A replaced entry stands beside its successor in a wide cell, and above in a high cell. */
+  /** A replaced entry is drawn beside its replacement in a wide cell, and above it in a tall cell. */
   besideFromEm: 7,
   stackedFromEm: 3,
   arrowWidth: 24,
   arcsFromEm: 3.4,
-  /** The same where no detail view repeats the notes, which need a second line. */
+  /**
+   * The minimum height for drawing arcs between entries in rows that show a result. No detail view repeats the entries'
+   * notes there, so the notes need a second line.
+   */
   arcsWithNotesFromEm: 4.4,
   arcsShare: 0.3,
 };

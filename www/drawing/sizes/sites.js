@@ -14,12 +14,12 @@ export const SITE = {
   chipWidthEm: 3.1,
   headerWidthEm: { row: 9.2, thin: 4.6 },
   gripWidthEm: 0.8,
-  /** A tally's count, with the padding of its header. */
+  /** The width of a vote count in a card's header, including the header's padding. */
   countWidthEm: 3.4,
   partLineEm: 1.8,
 };
 
-/** By the form of the cards. */
+/** The sizes within a site for each form that the cards can take. */
 export const SITE_FORMS = {
   stacked: { minWidthEm: 17, titleEm: 2.5, cardEm: 0, clientEm: 2.4, gapEm: 0.45, rowGapEm: 2.8 },
   row: { minWidthEm: 20.5, titleEm: 2.5, cardEm: 3.25, clientEm: 2.4, gapEm: 0.45, rowGapEm: 2.8 },
@@ -33,7 +33,7 @@ export const SITE_FOOTER = {
   buttonHeight: 34,
   gap: 10,
   padding: 14,
-  /** A lower stage has a compact footer. */
+  /** A stage with less height than this has a compact footer. */
   minStageHeight: 480,
   discsMax: 9,
 };

@@ -7,7 +7,7 @@ export const TIERS = {
   nameHeightEm: 1.5,
   namesBesideFrom: 1000,
   footerEm: { groups: 3.6, narrowGroups: 6.6, pair: 3.6, minGap: 8 },
-  /** From this many cards in a tier, unused roles give up their places. */
+  /** With at least this many cards in a tier, the placeholders of unused roles no longer take the place of a card. */
   parkedFrom: 7,
   /** From this many cards in a band, their routes to each other are straight. */
   longFrom: 5,

@@ -1,4 +1,5 @@
-// The bands figure with its headline and its bar, as its own page and an embed show it.
+// Assembles the bands figure (the same requests and faults in several runs) with its headline and toolbar, for its own
+// page and for embeds.
 
 import { fill, h } from "../../lib/dom.js";
 import { printScaled } from "../../lib/print.js";
@@ -31,8 +32,8 @@ export function createBands(host, page) {
 }
 
 /**
- * The headline shrinks to its box: a box that grew would move the figure under a drag. Where the least font is
- * still too large, the box grows and keeps that height until another figure opens.
+ * Creates the headline, whose font shrinks to fit its box, because a box that grew would move the figure during a drag.
+ * If the smallest font is still too large, the box grows and keeps that height until another figure opens.
  * @param {HTMLElement} host @param {HTMLElement} invitation @param {BandsPage} page
  */
 function createHeadline(host, invitation, page) {
@@ -40,7 +41,7 @@ function createHeadline(host, invitation, page) {
     host.style.fontSize = "";
     let size = parseFloat(getComputedStyle(host).fontSize);
     while (host.scrollHeight > host.clientHeight && size > HEADLINE_PX_MIN) host.style.fontSize = `${--size}px`;
-    // An observer's callback must not resize what it observes.
+    // A `ResizeObserver` callback must not resize what it observes, so the box grows in the next frame.
     if (host.scrollHeight > host.clientHeight) requestAnimationFrame(grow);
   };
   const grow = () => (host.style.minHeight = `${host.scrollHeight}px`);

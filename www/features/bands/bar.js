@@ -1,4 +1,4 @@
-// The bar: playback, and the buttons that add to the script.
+// The toolbar of the bands figure: playback controls, and the buttons that add requests and faults.
 
 import { button, icon } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";

@@ -1,4 +1,5 @@
-// Turns dragging, keys and menus into edits of the script.
+// Turns dragging, keys and menus into edits of the figure's script, the list of requests and faults that all runs
+// share.
 
 import { centreOf, clamp } from "../../drawing/geometry.js";
 import { faultsIn } from "../../drawing/layouts/bands/grid.js";
@@ -12,11 +13,11 @@ import { callName, clientName } from "./words.js";
 /** @typedef {import("../../drawing/layouts/bands/grid.js").Grid & {view: import("../../drawing/backends/svg-view.js").SvgView}} Layout */
 /** What can be moved: a call by its index, a fault, or one of its ends. @typedef {number | {fault: number, run?: number, end?: "from" | "to"}} Handle */
 
-/** A press that moves less is a click, in pixels. */
+/** The distance in pixels that a pressed pointer must move to count as a drag rather than a click. */
 const DRAG_FROM = 4;
-/** The part of the figure that a new fault covers. */
+/** The fraction of the figure's time span that a new fault covers. */
 const NEW_FAULT = 0.4;
-/** With Shift, an arrow key moves so many times as far. */
+/** The factor by which Shift multiplies the distance that an arrow key moves. */
 const STRIDE = 5;
 const SNAP_MS = 10;
 
@@ -33,7 +34,7 @@ function nearestRow(rows, y) {
 }
 
 /**
- * Moves something from where a figure has it.
+ * Moves a request or fault by `byMs`, relative to its position in the figure `from`.
  * @param {BandsPage} page
  * @param {Figure} from
  * @param {Handle} handle
@@ -99,10 +100,10 @@ export function drag(page, press, handle, layout, rows) {
   };
   element.setPointerCapture(press.pointerId);
   element.addEventListener("pointermove", follow, { signal });
-  // The browser would take a quick drag for a fling, and the next tap for its end.
+  // Otherwise the browser would treat a quick drag as a fling, and swallow the next tap to stop the fling.
   element.addEventListener("touchmove", (touch) => isDragged && touch.preventDefault(), { signal, passive: false });
   element.addEventListener("lostpointercapture", () => ended.abort(), { signal });
-  // A menu that opened at the release would get a finger's click.
+  // Open the menu on click, not on pointer release: the click that follows a touch would land in the menu.
   element.onclick = (click) => void (isDragged || openMenuOf(page, handle, pointOf(click)));
 }
 
@@ -153,13 +154,19 @@ function openMenuOf(page, handle, anchor) {
   ]);
 }
 
-/** Cuts off the last replica. @param {BandsPage} page @param {number} aroundMs */
+/**
+ * Adds a partition that isolates the last replica.
+ * @param {BandsPage} page @param {number} aroundMs
+ */
 export function addPartition(page, aroundMs) {
   const { replicas, endMs } = page.figure;
   page.setFault(null, { kind: "partition", subjects: replicas.slice(-1), ...spanAround(endMs, aroundMs) });
 }
 
-/** The times of a new fault. @param {number} endMs */
+/**
+ * Returns the start and end time of a new fault around a given time.
+ * @param {number} endMs
+ */
 export function spanAround(endMs, aroundMs = endMs / 2) {
   const length = Math.round(endMs * NEW_FAULT);
   const fromMs = clamp(Math.round(aroundMs - length / 2), 0, endMs - length);

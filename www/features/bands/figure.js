@@ -50,7 +50,7 @@ export function createFigure(host, page) {
       /** @type {HTMLElement | null} */ (host.querySelector("[data-handle]"))?.focus({ preventScroll: true });
   }
   page.on(["change", "edit"], show);
-  // A comparison sets its own height, which an observer's callback must not do.
+  // A comparison sets its own height, which a `ResizeObserver` callback must not do, so its redraw is deferred.
   new ResizeObserver(() => (page.figure?.measured ? page.changed() : show())).observe(host);
 }
 
@@ -75,7 +75,7 @@ function slider(page, layout, handle, { box, name, ms, text, rows }) {
 function stripControls(page, layout) {
   const { faults, replicas, endMs } = page.figure;
   if (faults.length > 0 || replicas.length === 1) return faults.map((_, index) => faultControls(page, layout, index));
-  // A click by a key has no position.
+  // A click triggered from the keyboard has no pointer position.
   const add = (/** @type {MouseEvent} */ click) =>
     addPartition(page, click.detail > 0 ? timeAt(layout, click) : endMs / 2);
   return html`
@@ -119,7 +119,10 @@ function faultControls(page, layout, fault) {
   ];
 }
 
-/** The areas by which faults are dragged between nodes. @param {BandsPage} page @param {Layout} layout @param {number} run */
+/**
+ * Returns the handles by which faults are dragged from one node to another.
+ * @param {BandsPage} page @param {Layout} layout @param {number} run
+ */
 function placeControls(page, layout, run) {
   return faultsIn(page.figure, page.figure.panels[run]).map((fault, index) => {
     const places = page.placesOf(fault);
@@ -169,7 +172,7 @@ function runControls(page, layout, run, valueNames) {
 /** @param {BandsPage} page @param {Layout} layout */
 function scrubber(page, { strip, height }) {
   const ms = Math.floor(page.playback.simMs);
-  // The middle of the thumb lies on the time.
+  // The slider is wider than the time axis by half its thumb on each side, so that the thumb's centre marks the time.
   const box = { x: strip.x - 8, y: height - 24, w: strip.w + 16, h: 24 };
   return html`
     <input class="scrubber" type="range" min="0" max=${page.figure.endMs} step="5" .value=${live(String(ms))}

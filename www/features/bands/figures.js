@@ -1,4 +1,5 @@
-// Brings the core's two answers into the one form that is drawn and edited.
+// Converts the core's two kinds of result, for "Strong, weak, eventual" and for Compare, into the one `Figure` type
+// that is drawn and edited.
 
 /**
  * @import { Compared } from "../../../crates/web/types/compare.js"
@@ -6,7 +7,10 @@
  * @import { Figure } from "../../drawing/layouts/bands/grid.js"
  */
 
-/** The shortest fault, and the least distance of a request from the end, that a drag makes. */
+/**
+ * The minimum length of a dragged fault, and the minimum distance of a dragged request from the end of the figure, in
+ * milliseconds.
+ */
 const MARGIN_MS = 20;
 
 /** @param {Bands} bands @returns {Figure & Pick<Bands, "headline">} */

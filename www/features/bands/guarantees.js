@@ -68,7 +68,11 @@ export class GuaranteesPage extends FigurePage {
     ];
   }
 
-  /** The first client writes and the last one reads, as in the first script. @param {boolean} isWrite */
+  /**
+   * Creates the button that adds a write or a read. The first client writes and the last one reads, as in the default
+   * script.
+   * @param {boolean} isWrite
+   */
   #addButton(isWrite) {
     const add = (/** @type {Event} */ { currentTarget }) => {
       const { clients, calls } = this.figure;

@@ -1,4 +1,5 @@
-// The state of the page: the figure that the core has made of the script, and the time up to which it is shown.
+// The state of a page with the bands figure: the figure that the core computed from the script of requests and faults,
+// and the time up to which it is shown.
 
 import { lastPanic } from "../../../pkg/consensus_playground.js";
 import { callCore, callCoreAsync } from "../../core/engine.js";
@@ -37,13 +38,13 @@ import { Playback } from "../../run/playback.js";
 
 addWords(english, () => import("../../locale/zh.consistency.js"));
 
-/** At this speed a second of the figure plays in about eight. */
+/** The default playback speed, at which one simulated second takes about eight real seconds. */
 const SPEED = 3;
 
 /** @extends {Playback<FigurePage>} */
 class Clock extends Playback {
   speed = SPEED;
-  /** True if it begins again at the end. */
+  /** True if playback restarts when it reaches the end. */
   #loops = false;
 
   /** @param {{speed: number, loop: boolean}} options of an embed */
@@ -98,16 +99,19 @@ class Clock extends Playback {
  */
 export class FigurePage extends Page {
   engine = { lastPanic };
-  /** Null until a script is open. */
+  /** The figure that is shown. Null until a script has been opened. */
   figure = /** @type {F} */ (/** @type {unknown} */ (null));
   /** @type {Clock} */
   playback = new Clock(this);
-  /** True in somebody else's page. */
+  /** True if the figure is embedded in another site's page. */
   isEmbedded = false;
-  /** For the words of each protocol. @type {Record<string, Page["translator"]>} */
+  /**
+   * The translator for each protocol's own terms, by protocol.
+   * @type {Record<string, Page["translator"]>}
+   */
   translators = {};
   #compute;
-  /** Counts the requests for a figure: an answer that a later one has overtaken is dropped. */
+  /** Counts the requests for a figure, so that the result of a superseded request is dropped. */
   #turn = 0;
 
   /** @param {(script: string, edit: string) => F} compute calls the core */
@@ -125,7 +129,11 @@ export class FigurePage extends Page {
     return this.figure === null;
   }
 
-  /** A page of the playground; null where an embed knows of no site. @param {string} file @param {string} script */
+  /**
+   * Returns the URL of a page of the playground with a script, or null in an embed that does not know the playground's
+   * site.
+   * @param {string} file @param {string} script
+   */
   linkTo(file, script) {
     if (!this.isEmbedded) return `./${file}${addressOf(script, pageSettings())}`;
     return SITE && new URL(`./${file}${addressOf(script, `?lang=${this.language}`)}`, SITE).href;
@@ -139,7 +147,10 @@ export class FigurePage extends Page {
     if (await this.#load(script, "")) this.emit("open", {});
   }
 
-  /** An edit that needs no further code. @param {string} edit @returns {boolean} false if the core refuses it */
+  /**
+   * Applies an edit synchronously. The edit must not need any code that is still to be loaded.
+   * @param {string} edit @returns {boolean} false if the core refuses it
+   */
   edit(edit) {
     try {
       this.#turn++;
@@ -152,7 +163,10 @@ export class FigurePage extends Page {
     return true;
   }
 
-  /** Any edit of any script; throws a refusal. @param {string} script @param {string} edit @param {string} [undo] the words that offer to undo it */
+  /**
+   * Applies an edit to any script, loading further code if necessary. Throws if the core refuses the edit.
+   * @param {string} script @param {string} edit @param {string} [undo] the words that offer to undo it
+   */
   async change(script, edit, undo) {
     const former = this.figure.script;
     if (!(await this.#load(script, edit))) return;
@@ -160,7 +174,10 @@ export class FigurePage extends Page {
     if (undo) this.toast(undo, "info", { words: this.t("userAction.undo"), run: () => this.replace(former, "") });
   }
 
-  /** As `change`, and reports a refusal. @param {string} script @param {string} edit @param {string} [undo] */
+  /**
+   * Like `change`, but shows an error to the user instead of throwing it.
+   * @param {string} script @param {string} edit @param {string} [undo]
+   */
   replace(script, edit, undo) {
     this.change(script, edit, undo).catch((error) => this.reportError(error));
   }
@@ -187,18 +204,28 @@ export class FigurePage extends Page {
     return turn === this.#turn;
   }
 
-  /** Shows the whole figure, so that all answers are seen at once, unless its address names a time. @param {F} figure */
+  /**
+   * Shows a figure played to its end, so that all responses are visible at once, unless its URL names a time.
+   * @param {F} figure
+   */
   #show(figure) {
     this.figure = figure;
     this.playback.seek(figure.atMs ?? figure.endMs);
   }
 }
 
-/** The query and fragment of a link, or of a built-in comparison's name. @param {string} script @param {string} query */
+/**
+ * Returns the query and fragment of the URL for a script, which is either encoded as in a link or the name of a
+ * built-in comparison.
+ * @param {string} script @param {string} query
+ */
 export function addressOf(script, query) {
   if (script.includes(".")) return `${query}#${script}`;
   return script ? `${query}${query ? "&" : "?"}ready=${script}` : query;
 }
 
-/** The core's reasons begin in lower case. @param {string} reason */
+/**
+ * Capitalises the first letter of a reason, because the core's reasons begin in lower case.
+ * @param {string} reason
+ */
 export const sentence = (reason) => reason.slice(0, 1).toUpperCase() + reason.slice(1);

@@ -28,9 +28,12 @@ import { valueNamesOf } from "./words.js";
  */
 
 const HEADING = { padding: 12, nameEm: 1.3, narrowSize: 15, detailEm: 0.92 };
-/** At their least height, the lanes touch each other's labels. */
+/**
+ * The factor on the minimum height of the lanes in a saved picture. At the minimum itself, neighbouring lanes' labels
+ * touch.
+ */
 const ROOMY = 1.12;
-/** A slide is laid out at the least width, in these steps, at which its lanes have room. */
+/** The widths to try for a slide's layout. The smallest at which the lanes have room is used. */
 const SLIDE_WIDTH = { min: 1120, step: 80, max: 4000 };
 const ANIMATION_MS = { sweep: 8000, rest: 6000 };
 
@@ -97,7 +100,10 @@ function framed(page, style, nowMs) {
 /** The picture is higher than `style.height` if the lanes need that. @param {BandsPage} page @param {Style} style @returns {Drawing} */
 export const bandsPicture = (page, style, nowMs = page.playback.simMs) => framed(page, style, nowMs).drawing;
 
-/** The figure has one headline, and so one slide. @type {(page: BandsPage, style: Pick<Style, "measurer">) => SlideDrawing[]} */
+/**
+ * Returns the slides for the figure. There is only one, because the figure has one headline.
+ * @type {(page: BandsPage, style: Pick<Style, "measurer">) => SlideDrawing[]}
+ */
 export function bandsSlides(page, { measurer }) {
   const about = describe(page);
   const source = [about.title, ...page.footnotes()].join(" · ");
@@ -111,7 +117,10 @@ export function bandsSlides(page, { measurer }) {
   }
 }
 
-/** A playhead uncovers the lanes. @param {BandsPage} page @param {Style} style @param {import("../../lib/theme.js").Colours} colours */
+/**
+ * Returns the figure as an animated SVG, in which a moving playhead uncovers the lanes.
+ * @param {BandsPage} page @param {Style} style @param {import("../../lib/theme.js").Colours} colours
+ */
 export function bandsAnimation(page, style, colours) {
   const { endMs } = page.figure;
   const { grid, offset, drawing } = framed(page, style, endMs);

@@ -12,7 +12,10 @@ import { lookUp } from "../../i18n/i18n.js";
  * @import { FigurePage } from "./page.js"
  */
 
-/** The words of a key that is made from the core's data. @param {Language} language @param {string} key @param {Record<string, string | number>} [values] */
+/**
+ * Looks up the translation of a key that is built from the core's data, falling back to the key itself.
+ * @param {Language} language @param {string} key @param {Record<string, string | number>} [values]
+ */
 export const wordsOf = (language, key, values) => lookUp(language, `bands.${key}`, values) ?? key;
 
 /** The headline of "Strong, weak, eventual". @param {Language} language @param {Pick<Bands, "headline" | "clients">} figure */
@@ -35,7 +38,7 @@ export function valueNamesOf(page) {
   return values.map((value) => {
     if (value.kind === "down") return [page.t("compare.down")];
     if (value.kind === "data") return [(!measured && lookUp(page.language, `bands.value.${value.text}`)) || value.text];
-    // A name with a space is the protocol's own; any other is a client's key.
+    // A field name with a space comes from the protocol and is translated; any other is a client's key.
     const fields = value.fields.map(
       ({ name, value: held }) => `${inEnglish(name).includes(" ") ? translated(name) : inEnglish(name)} = ${held}`,
     );
@@ -44,13 +47,19 @@ export function valueNamesOf(page) {
   });
 }
 
-/** "B at n3". @param {FigurePage} page @param {number} client */
+/**
+ * Returns a client's name with its home replica, such as "B at n3".
+ * @param {FigurePage} page @param {number} client
+ */
 export function clientName(page, client) {
   const [name, replica] = page.figure.clients[client];
   return page.t("bands.client", { client: name, replica: page.figure.replicas[replica] });
 }
 
-/** "B at n3, read". @param {FigurePage} page @param {Call} call */
+/**
+ * Returns the name of a request, such as "B at n3, read".
+ * @param {FigurePage} page @param {Call} call
+ */
 export function callName(page, { client, isWrite, label }) {
   const operation = label ?? page.t(isWrite ? "bands.write" : "bands.read");
   return page.t("bands.say.call", { client: clientName(page, client), operation });

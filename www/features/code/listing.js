@@ -1,4 +1,4 @@
-// The source code as rows: lines that ran are lit and carry their values, and the others are folded.
+// Renders the source code as rows: lines that ran are highlighted and show their values, and the others are collapsed.
 
 import { fieldsOf } from "../../core/fields.js";
 import { h } from "../../lib/dom.js";
@@ -8,14 +8,20 @@ import { indentOf, visitsOf } from "./visits.js";
 /** @import { CodeCondition, CodeView } from "../../../crates/web/types/types.js" */
 /** @import { Stepper } from "./stepper.js" */
 
-/** A fold takes a row itself, so fewer lines stay in sight. */
+/**
+ * The minimum number of consecutive lines that are collapsed. Fewer stay visible, because the collapsed marker takes a
+ * row itself.
+ */
 const FOLDED_MIN = 3;
 
 export class Listing {
   #source = "";
   /** @type {string[]} */
   #texts = [];
-  /** By line number. @type {CodeView["tokens"][]} */
+  /**
+   * The syntax tokens of each line, by line number.
+   * @type {CodeView["tokens"][]}
+   */
   #tokens = [];
   /** The lines that the user has unfolded. They stay so from step to step. @type {Set<number>} */
   #unfolded = new Set();
@@ -49,7 +55,7 @@ export class Listing {
       } else gap.push(line);
     }
     const rest = this.#fold(gap);
-    // Where nothing ran and all is folded, the functions are the lines to run to.
+    // If no line ran and everything is collapsed, list the functions, so that the user has lines to run to.
     const outline = !trace && rest.length === 1 ? view.functions : [];
     return [...rows, ...rest, ...outline.map(({ line }) => this.#row(line))];
   }

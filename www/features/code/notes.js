@@ -1,11 +1,14 @@
-// The words beside a line that ran, and under its conditions.
+// The annotations beside a line that ran, and under its conditions.
 
 import { h } from "../../lib/dom.js";
 
 /** @import { CodeChange, CodeCondition, CodeEffect, CodeLine } from "../../../crates/web/types/types.js" */
 /** @import { Page } from "../../run/page.js" */
 
-/** Longer values are shown without the members that both have at their start and end. */
+/**
+ * The maximum length of a value that is shown in full. In longer ones, the leading and trailing members that the old
+ * and the new value share are left out.
+ */
 const WHOLE_CHARS_MAX = 28;
 
 /** The old and the new value of a field, short enough to see what differs. @param {CodeChange} change */
@@ -41,7 +44,11 @@ function membersOf(value) {
 export const effectWords = (page, { kind, text, detail }) =>
   page.t(`code.effect.${kind}`, { text, detail: detail ?? "" });
 
-/** A reason is the relation that is true, such as 1 ≥ 1 for a false `a < b`. @type {(page: Page, result: string, reason: string | null | false) => string} */
+/**
+ * Adds the reason to a condition's result, if there is one. The reason is the relation that does hold, such as 1 ≥ 1
+ * for a false `a < b`.
+ * @type {(page: Page, result: string, reason: string | null | false) => string}
+ */
 const because = (page, result, reason) => (reason ? page.t("code.because", { result, reason }) : result);
 
 /** @param {Page} page @param {CodeCondition} condition */

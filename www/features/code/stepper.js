@@ -1,16 +1,23 @@
-// The place in the code: the core's record of the step at the cursor, and the present line in it. It has no DOM.
+// The position of the code viewer: the core's execution trace of the step at the cursor, and the current line in it.
+// This module does not use the DOM.
 
 import { fieldsOf } from "../../core/fields.js";
 
 /** @import { CodeLine, CodeTrace, CodeView } from "../../../crates/web/types/types.js" */
 
 export class Stepper {
-  /** Null until `follow` is called. @type {CodeView} */
+  /**
+   * The core's record of the code that ran in the current step. Null until `follow` is called.
+   * @type {CodeView}
+   */
   view = /** @type {any} */ (null);
-  /** Null if no line ran. @type {CodeView["focus"]} */
+  /**
+   * The current trace and the position in it. Null if no line ran.
+   * @type {CodeView["focus"]}
+   */
   place = null;
   /**
-   * What `view` was read from.
+   * The run, frame and playback state from which `view` was read.
    * @type {Partial<Pick<import("../../run/run.js").Run, "playground" | "frame"> & {playing: boolean}>}
    */
   #origin = {};
@@ -36,7 +43,7 @@ export class Stepper {
   }
 
   /**
-   * Reads the step at the cursor, unless it is known.
+   * Reads the execution trace of the step at the cursor, unless it has been read already.
    * @param {"handler" | "invariant"} [at] where to open
    * @returns {boolean} whether it was read
    */
@@ -47,7 +54,8 @@ export class Stepper {
     const hasStopped = origin.playing && !playing;
     if (!at && origin.frame === frame && !hasStopped) return false;
     this.#adopt(this.#query({ playing, ...(at && { at }) }));
-    // Another language or pace makes a new frame of the same step.
+    // Changing the language or the scheduling mode creates a new frame of the same step, which should keep the current
+    // line.
     const { branch, index } = origin.frame?.cursor ?? {};
     const isSame = origin.playground === playground && branch === frame.cursor.branch && index === frame.cursor.index;
     if (!at && isSame && !hasStopped && place && this.view.traces[place.trace]?.lines[place.position])
@@ -94,7 +102,7 @@ export class Stepper {
     const view = this.#query(query);
     if (view.search !== "found") return view;
     playback.jump();
-    // A timed run would have come to these steps by itself.
+    // Only a manually scheduled run counts as modified: a timed run would have taken these steps by itself.
     if (run.byHand && run.frame.cursor.length > before.length) {
       this.page.undo.record(null, { ...before, index: before.length }, run.isModified);
       run.markModified();

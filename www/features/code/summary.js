@@ -13,7 +13,7 @@ const EFFECTS = [
 ];
 
 /**
- * The groups of a description list.
+ * Returns the summary of a step, as the groups of an HTML description list.
  * @param {import("../../run/run-page.js").RunPage} page
  * @param {CodeView} view
  * @param {(name: string, label: string) => void} goToChange
@@ -79,7 +79,10 @@ export function summaryOf(page, view, goToChange) {
   ];
 }
 
-/** One message that is sent to several nodes in a row is named once. @param {CodeEffect[]} effects */
+/**
+ * Merges consecutive sends of the same message to several nodes, so that the message is named once.
+ * @param {CodeEffect[]} effects
+ */
 function merged(effects) {
   /** @type {CodeEffect[]} */
   const result = [];

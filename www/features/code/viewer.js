@@ -1,5 +1,5 @@
-// Steps through the code of a run: a head with the buttons, the listing, and the summary. The page's panel and embedded
-// runs both show it, so it uses no templates. The part `code` of the core must have been fetched.
+// The viewer that steps through the code of a run: a header with buttons, the listing, and the summary. The page's
+// panel and embedded runs both show it, so it uses no templates. The WebAssembly part `code` must have been fetched.
 
 import { addWords } from "../../i18n/i18n.js";
 import { activeBeside, fill, h, icon } from "../../lib/dom.js";
@@ -20,7 +20,7 @@ export class CodeViewer {
   #traces = h("div", { class: "code-traces" });
   #rows = h("div", { class: "code-rows", role: "group", tabindex: 0 });
   #summary = h("dl", { class: "code-summary", tabindex: 0 });
-  /** Why a search led nowhere. */
+  /** The element that explains why a search in the run, such as "run to this line", found nothing. */
   #notice = h("p", { class: "code-notice", role: "status" });
   #spoken = h("p", { class: "unseen", "aria-live": "polite" });
   #page;
@@ -54,7 +54,10 @@ export class CodeViewer {
     );
   }
 
-  /** Shows the step at the cursor; it costs nothing if that is shown. @param {"handler" | "invariant"} [at] */
+  /**
+   * Shows the step at the cursor. This is cheap if that step is already shown.
+   * @param {"handler" | "invariant"} [at]
+   */
   update(at) {
     // A click is lost if its row is replaced between press and release.
     if (this.#page.playback.playing && this.element.matches(":active")) return;
@@ -118,7 +121,11 @@ export class CodeViewer {
     event.preventDefault();
   }
 
-  /** A stop for Tab on every line would be too many. @param {1 | -1} direction */
+  /**
+   * Moves the keyboard focus to the next or the previous line. Lines are not tab stops, because there would be too
+   * many.
+   * @param {1 | -1} direction
+   */
   #moveFocus(direction) {
     const buttons = [...this.#rows.querySelectorAll("button")];
     const from = this.#rows.querySelector(":focus") ?? this.#rows.querySelector("[aria-current] button");
@@ -192,7 +199,8 @@ export class CodeViewer {
   }
 
   /**
-   * Scrolls as little as shows the present line. `scrollIntoView` would scroll the page around an embed, too.
+   * Scrolls the minimum distance that makes the current line visible. `scrollIntoView` would also scroll the page
+   * around an embed.
    * @param {boolean} isNew whether to begin at the head of the handler, since its helpers may stand above it
    */
   #reveal(isNew) {

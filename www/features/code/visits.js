@@ -1,5 +1,6 @@
-// A line in a loop or a function may run many times in one step, and has room for the values of one visit. This
-// picks visits that belong together: those of one turn of each loop, and of one call of each function.
+// A line in a loop or a function may run many times in one step, but has room for the values of only one execution
+// ("visit"). This module picks visits that belong together: those of one iteration of each loop, and of one call of
+// each function.
 
 /** @import { CodeLine } from "../../../crates/web/types/types.js" */
 
@@ -24,7 +25,10 @@ export function visitsOf(records, present, texts) {
   /** The positions at which each line ran. @type {number[][]} */
   const positions = [];
   records.forEach(({ line }, position) => (positions[line] ??= []).push(position));
-  /** The turns and calls around the line. @type {{indent: number, from: number, to: number}[]} */
+  /**
+   * The loop iterations and function calls that enclose the line.
+   * @type {{indent: number, from: number, to: number}[]}
+   */
   let scopes = [];
   /** @type {Map<number, Visit | null>} */
   const visits = new Map();
@@ -51,6 +55,6 @@ export function visitsOf(records, present, texts) {
 function isPlainBranch({ kind, conditions, witnesses }, texts) {
   if (kind !== "branch" || conditions.length !== 1 || witnesses.length > 0) return false;
   const [{ rule, endLine, endColumn }] = conditions;
-  // Otherwise conditions follow that were not evaluated.
+  // If the condition is not followed by the colon, further conditions follow that were not evaluated.
   return !rule && [...texts[endLine - 1]][endColumn - 1] === ":";
 }

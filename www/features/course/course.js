@@ -22,7 +22,7 @@ import { createStrip } from "./strip.js";
 
 addWords(english, () => import("../../locale/zh.course.js"));
 
-// The list is styled, too, before anything of it is opened.
+// The list of lessons needs these styles too, before any lesson is opened.
 addStyles("features/course/course.css");
 
 export { chapters };
@@ -31,7 +31,10 @@ export { chapters };
 let guide = null;
 /** @type {Quiz | null} */
 let quiz = null;
-/** Everything there is, in order, once it has been read. @type {Item[]} */
+/**
+ * All items of the course in order. Empty until the chapters have been read.
+ * @type {Item[]}
+ */
 let items = [];
 
 /** @param {App} app */
@@ -57,7 +60,7 @@ export function openQuiz(app) {
 }
 
 /**
- * A task is led by the editor, everything else by the guide.
+ * Opens an item of the course. A programming task opens in the editor, and a lesson or challenge in the `Guide`.
  * @param {App} app
  * @param {Item} item
  * @param {number} [step] of a lesson
@@ -76,7 +79,7 @@ async function open(app, item, step) {
 }
 
 /**
- * Opens another lesson or challenge than the address may name.
+ * Opens a lesson or challenge that the user picked, which may differ from the one that the URL names.
  * @param {App} app
  * @param {Item} item
  * @param {OnError} onError

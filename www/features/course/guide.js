@@ -1,6 +1,7 @@
-// Leads through a lesson or watches over a challenge: which step's text is shown, how far its movement is,
-// what was predicted, whether the goal was reached. It drives the page by what everybody drives it by, so
-// the run can be paused, rewound and taken over at any moment. It draws nothing.
+// Leads the user through a lesson or monitors a challenge. It tracks which lesson step's text is shown, how far the run
+// has played towards that step, what the user predicted, and whether the goal was reached. It controls the page through
+// the same interface as the user's controls, so the run can be paused, rewound and taken over at any moment. It draws
+// nothing.
 
 import { Playground } from "../../../pkg/consensus_playground.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
@@ -16,11 +17,13 @@ import { keepDone } from "../../run/course-progress.js";
 /** @typedef {import("./chapters.js").Step} Step */
 /** @typedef {import("../../../crates/web/types/types.js").NoteView} Note */
 
-/** No movement takes longer than this; a longer one is played faster. */
+/**
+ * The longest time, in seconds, that playing to the next lesson step should take. A longer stretch is played faster.
+ */
 const MOVEMENT_S = 6;
 
 /**
- * The prediction for a step, and the right answer: places of choices.
+ * The user's prediction for a lesson step, and the right answer, both as indexes into the question's choices.
  * @typedef {{step: number, chosen: number | null, right: number | null}} Prediction
  */
 
@@ -41,9 +44,9 @@ export class Guide extends Emitter {
   item = null;
   /** The step whose text is shown. */
   step = 0;
-  /** True if the run is another one. */
+  /** True if the user has opened a run other than the lesson's. */
   isAway = false;
-  /** True if the person has done something in the run, or gone to a branch where somebody has. */
+  /** True if the user has taken over the run, by acting in it or by going to a branch other than the original. */
   isTaken = false;
   /** @type {Prediction | null} */
   prediction = null;
@@ -53,7 +56,7 @@ export class Guide extends Emitter {
   conclusion = null;
   /** The action at which a challenge's goal was reached first. @type {number | null} */
   reachedAt = null;
-  /** True if the stored run to the goal is shown. */
+  /** True if the challenge's stored solution is being shown. */
   isShown = false;
 
   /** The number of actions that a challenge begins with. */
@@ -63,13 +66,19 @@ export class Guide extends Emitter {
   #isResumed = false;
   /** The lesson's run. @type {unknown} */
   #playground = null;
-  /** The step that is played to. @type {number | null} */
+  /**
+   * The lesson step that playback is heading for.
+   * @type {number | null}
+   */
   #target = null;
-  /** The speed that the person has chosen, while another is used. @type {number | null} */
+  /**
+   * The playback speed that the user chose, saved while a faster one is in use.
+   * @type {number | null}
+   */
   #ownSpeed = null;
   /** The last step of the run that the user has seen. */
   #seen = 0;
-  /** The last moment at which the goal was looked for. */
+  /** The last step of the run that was checked for the challenge's goal. */
   #looked = 0;
 
   /** @param {App} app */
@@ -86,18 +95,21 @@ export class Guide extends Emitter {
     return this.item?.task.lesson?.steps ?? [];
   }
 
-  /** True if a sentence's movement is being played. */
+  /** True while the run is playing towards the next lesson step. */
   get isMoving() {
     return this.app.playback.playing && this.#target !== null;
   }
 
-  /** True if a lesson is at its end, or a challenge's goal was reached by hand. */
+  /** True if a lesson is at its end, or if the user has reached a challenge's goal without being shown the solution. */
   get isDone() {
     if (this.item?.task.challenge) return this.reachedAt !== null && !this.isShown;
     return this.step === this.steps.length - 1 && !this.hasNext && !this.isMoving && !this.isAway && !this.isTaken;
   }
 
-  /** The step before which a prediction is asked for now. @returns {number | null} */
+  /**
+   * The lesson step whose question is waiting for the user's prediction, or null.
+   * @returns {number | null}
+   */
   get questionStep() {
     const next = this.step + 1;
     const isThere = !this.isAway && !this.isTaken && this.app.run.frame.cursor.index === this.steps[this.step]?.at;
@@ -146,7 +158,8 @@ export class Guide extends Emitter {
     } else {
       this.#begun = this.#looked = app.run.frame.cursor.length;
       app.playback.seek(0, this.#begun);
-      // The goal's module is fetched now, so that it is there after every action.
+      // Checking the goal once fetches the checker's code now, so that later checks after each action can be
+      // synchronous.
       await callCoreAsync(() => app.run.playground.reached(challenge?.goal ?? "", this.#begun));
       if (challenge) this.conclusion = await callCoreAsync(() => lastNote(challenge.start + challenge.solution));
     }
@@ -182,7 +195,7 @@ export class Guide extends Emitter {
     app.playback.play();
   }
 
-  /** Back to where the lesson stood, or to where the challenge begins. */
+  /** Returns to the current lesson step, or to the start of the challenge. */
   async back() {
     const { app, item } = this;
     if (!item) return;
@@ -206,7 +219,7 @@ export class Guide extends Emitter {
     this.emit("change");
   }
 
-  /** Shows the next step's text and plays its movement. */
+  /** Shows the next lesson step's text and plays the run up to that step. */
   next() {
     const { app } = this;
     if (!this.hasNext || this.isTaken || this.isAway) return;
@@ -214,7 +227,7 @@ export class Guide extends Emitter {
       app.playback.play();
       return;
     }
-    // Whoever is in a hurry sees where the movement ends.
+    // With reduced motion, or on a second press during playback, jump straight to the step.
     const step = this.#aim();
     app.playback.seek(0, this.steps[step].at);
     this.#arrive(step);
@@ -279,7 +292,7 @@ export class Guide extends Emitter {
 
   #onPlay() {
     if (!this.item || this.isAway || this.app.run.playground !== this.#playground) return;
-    // Whoever has pressed play, the run is played up to the next step.
+    // However playback was started, it runs only up to the next lesson step.
     if (!this.app.playback.playing) this.#restoreSpeed();
     else if (this.#target === null && this.hasNext && !this.isTaken) {
       this.#target = this.#aim();
@@ -288,7 +301,9 @@ export class Guide extends Emitter {
     this.emit("change");
   }
 
-  /** The next step. Its text is shown now, unless that gives an answer away. */
+  /**
+   * Returns the index of the next lesson step, and shows its text unless that would give away the answer to a question.
+   */
   #aim() {
     const { index } = this.app.run.frame.cursor;
     const step = this.steps.findIndex(({ at }) => at > index);
@@ -304,7 +319,7 @@ export class Guide extends Emitter {
   }
 
   /**
-   * Plays a long movement faster than the person's own speed.
+   * Raises the playback speed above the user's choice if playing to step `to` of the run would take too long.
    * @param {number} to
    */
   #hurry(to) {
@@ -330,7 +345,7 @@ export class Guide extends Emitter {
   /** @param {import("../../run/page.js").ChangeKind} kind */
   #onRefresh(kind) {
     const { app } = this;
-    // Another run shows itself before it says that it was opened.
+    // A newly opened run triggers a refresh before its `open` event, so the playground must be compared too.
     if (!this.item || this.isAway || app.run.playground !== this.#playground) return;
     const { branch, index } = app.run.frame.cursor;
     if (!this.isTaken && kind !== "act" && branch === 0) this.#seen = Math.max(this.#seen, index);
@@ -343,7 +358,7 @@ export class Guide extends Emitter {
     else {
       const reached = this.steps.filter(({ at }) => at <= index).length - 1;
       this.#restoreSpeed();
-      // A reader who jumps to the answer gets it, too.
+      // A reader who jumps past the question still has the selected choice submitted.
       if (this.#selection?.step === reached) this.#submit(reached);
       if (this.prediction?.step === reached) this.#arrive(reached);
       else this.#setStep(Math.max(0, reached));
@@ -380,7 +395,7 @@ export class Guide extends Emitter {
     if (prediction?.step !== step) this.prediction = null;
     else if (question) {
       const { index } = app.run.frame.cursor;
-      // The engine says which choice is right: nobody has written it down.
+      // The right choice is not stored anywhere: the engine evaluates each choice's condition on the run.
       const right = question.choices.map(({ when }) => callCoreAsync(() => app.run.playground.reached(when, index)));
       Promise.all(right).then(
         (found) => {
@@ -399,8 +414,8 @@ export class Guide extends Emitter {
   }
 
   /**
-   * The steps of a saved attempt replay as a scenario's own, in which the core allows switched rules. So it judges
-   * them as a branch of the challenge's start.
+   * Checks the goal of a resumed attempt by replaying it as a branch of the challenge's start. A saved attempt's steps
+   * otherwise count as the scenario's own, in which the core allows rules to be switched.
    */
   #reachedFromStart() {
     const { playground, frame } = this.app.run;
@@ -415,7 +430,7 @@ export class Guide extends Emitter {
     }
   }
 
-  /** Looks for the goal at every moment since the last look. */
+  /** Checks whether the goal was reached at any step since the last check. */
   #look() {
     const { app, item } = this;
     const { index } = app.run.frame.cursor;
@@ -426,7 +441,7 @@ export class Guide extends Emitter {
       this.reachedAt = app.run.playground.reached(item?.task.challenge?.goal ?? "", from);
       if (this.reachedAt !== null && this.#isResumed) this.reachedAt = this.#reachedFromStart();
     } catch (error) {
-      // The goal's module has not come yet; it is looked for again after the next action.
+      // The code that checks the goal has not loaded yet; the check is repeated after the next action.
       if (!isCoreError(error)) app.fail(error);
       this.#looked = from;
     }

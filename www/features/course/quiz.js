@@ -1,5 +1,6 @@
-// Questions in free play. The run stops before a notable event and asks for a prediction; then it plays on to the
-// answer. The core finds both by playing a copy ahead, so any action by hand brings a new question.
+// Prediction questions in free play. The run stops before a notable event and asks for a prediction; then it plays on
+// to the answer. The core finds both by playing ahead on a copy of the run, so any manual action leads to a new
+// question.
 
 import { prefersReducedMotion } from "../../lib/theme.js";
 import { h } from "../../lib/dom.js";
@@ -8,7 +9,7 @@ import { html, keyed, render } from "../../ui/html.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 
-/** While there is no question, the core is asked again after so many actions. */
+/** While there is no question, the core is asked for one again after this many actions. */
 const LOOK_EVERY = 100;
 
 export class Quiz {
@@ -19,7 +20,7 @@ export class Quiz {
   /** @type {number | null} */
   #chosen = null;
   #score = { right: 0, all: 0 };
-  /** The moment at which the core was last asked. */
+  /** The step at which the core was last asked for a question. */
   #looked = 0;
   /** True while this class moves the run itself. */
   #isSeeking = false;
@@ -87,7 +88,10 @@ export class Quiz {
     this.#show();
   }
 
-  /** One frame may play several actions, so the run may have to go back. @param {number} index */
+  /**
+   * Seeks to a step exactly. One animation frame may play several actions, so playback may have overshot it.
+   * @param {number} index
+   */
   #stopAt(index) {
     this.#isSeeking = true;
     this.app.playback.seek(this.app.run.frame.cursor.branch, index);
@@ -145,7 +149,7 @@ export class Quiz {
     const { words, mood = "", actions } = this.#content();
     const hadFocus = this.#root.contains(document.activeElement);
     const buttons = actions.map(([label, onclick]) => button(label, onclick));
-    // Other words get new buttons, so that a second press does not answer the next question.
+    // Buttons are recreated when the text changes, so that a second press does not answer the next question.
     const view = html`
       <div>
         <p role="status" tabindex="-1" class=${mood}>${words}</p>

@@ -24,7 +24,8 @@ import { createQuestion } from "./question.js";
 export function createStrip(host, app, guide, showList, following) {
   const root = h("section", { class: "lesson", hidden: true });
   host.prepend(root);
-  // The bar lies over the end of the run's name, which leaves that much room.
+  // The lesson's button bar overlaps the end of the run's name, so its width is passed to the style sheet, which keeps
+  // that much room free.
   const barWidth = new ResizeObserver(([{ contentRect }]) =>
     host.parentElement?.style.setProperty("--lesson-bar", `${contentRect.width}px`),
   );
@@ -141,7 +142,8 @@ export function createStrip(host, app, guide, showList, following) {
 
   guide.on("change", show);
   app.on("language", show);
-  // The body gets a key before the document, where the page would take Page Down for the run's own notes.
+  // Listen on the body, which gets the key before the document does. There the page would use Page Down to jump to the
+  // run's next note.
   document.body.addEventListener("keydown", (event) => onKey(event, guide));
 }
 
@@ -163,7 +165,10 @@ const withOrders = (text) =>
         : piece.split(" → ").map((event, at) => html`${at > 0 ? " → " : ""}<span class="lesson-event">${event}</span>`),
     );
 
-/** What became of the goal or the prediction. @param {App} app @param {Guide} guide @returns {[words?: string, mood?: "ok" | "bad"]} */
+/**
+ * Returns the feedback on the challenge's goal or on the user's prediction.
+ * @param {App} app @param {Guide} guide @returns {[words?: string, mood?: "ok" | "bad"]}
+ */
 function verdictOf(app, { item, prediction, isTaken, isAway, isShown, reachedAt, step, steps }) {
   const challenge = item?.task.challenge;
   if (isAway) return [];
@@ -177,7 +182,10 @@ function verdictOf(app, { item, prediction, isTaken, isAway, isShown, reachedAt,
   return prediction.chosen === null ? [app.t("course.answer", { right })] : [app.t("course.wrong", { right }), "bad"];
 }
 
-/** The keys of a presenter's remote control, and `n`. @param {KeyboardEvent} event @param {Guide} guide */
+/**
+ * Handles the keys that a presenter's remote control sends, and `n`.
+ * @param {KeyboardEvent} event @param {Guide} guide
+ */
 function onKey(event, guide) {
   const { target } = event;
   if (!guide.item?.task.lesson || guide.isAway || popoverIsOpen() || event.ctrlKey || event.metaKey || event.altKey)

@@ -48,7 +48,10 @@ export class DesignCard {
     fill(host, this.#title, this.#about, this.#status, this.#results);
   }
 
-  /** Turns to the table of a scenario. @param {string} text */
+  /**
+   * Starts computing and showing the table of designs that a scenario declares.
+   * @param {string} text
+   */
   start(text) {
     void this.source.start(text);
     this.update();

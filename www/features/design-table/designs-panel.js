@@ -4,7 +4,10 @@ import { RequestWorker } from "../../core/search/request-worker.js";
 import { isNarrow } from "../../lib/narrow.js";
 import { DesignCard } from "./card.js";
 
-/** A click on a cell waits for the slice that is under way. */
+/**
+ * The length of one slice of the worker's search. It is short, because a click on a cell has to wait for the current
+ * slice.
+ */
 const SLICE_MS = 50;
 
 /** @param {HTMLElement} host @param {import("../../run/app.js").App} app */

@@ -35,7 +35,7 @@ export function tablePicture(
   const column = { width, measurer };
   const unit = (width - 2 * (MARGIN - PADDING)) / units;
   const widths = headings.map((_, index) => (index === 0 ? FIRST_COLUMNS * unit : unit));
-  // The notes then refer to these lines.
+  // In a narrowed table the notes refer to the options of the rows and columns, so those are listed too.
   const options = isNarrowed ? lines.map(([name, own]) => `${name}: ${own}`) : [];
   const parts = [
     titleBlock(label, "", column),

@@ -11,14 +11,17 @@
 const FIRST_SLICE_STATES = 50;
 
 export class TableSource {
-  /** While `isStarting`, it is that of the former text. @type {TableView | null} */
+  /**
+   * The table's results so far. While `isStarting` is true, they are still those of the previous scenario.
+   * @type {TableView | null}
+   */
   view = null;
   /** A mistake in the table, or the reason why the search has failed. @type {unknown} */
   error = null;
   isStarting = false;
   /** @type {Searcher | null} */
   #searcher = null;
-  /** Counts texts: only the last one is searched. */
+  /** Counts the calls of `start`, so that only the latest scenario is searched. */
   #ticket = 0;
   /** @type {Promise<unknown>} */
   #opening = Promise.resolve();
@@ -35,7 +38,7 @@ export class TableSource {
     const ticket = ++this.#ticket;
     [this.error, this.isStarting] = [null, true];
     try {
-      // A worker answers nothing after a failed request, and the former text may yet fail.
+      // Wait for the previous start request: it may still fail, and a worker answers nothing after a failed request.
       await this.#opening.catch(() => {});
       if (ticket !== this.#ticket) return;
       const searcher = (this.#searcher ??= this.newSearcher());
@@ -50,7 +53,7 @@ export class TableSource {
         const began = performance.now();
         view = await searcher.ask("advance", { states });
         states = performance.now() - began < this.sliceMs ? states * 2 : Math.ceil(states / 2);
-        // The next cell's states may cost far more.
+        // Start the next cell with a small slice again, because its states may cost far more.
         if (presentOf(view) !== present) states = FIRST_SLICE_STATES;
       }
     } catch (error) {
@@ -61,7 +64,10 @@ export class TableSource {
     }
   }
 
-  /** The text of a violated cell's run. @param {number} cell */
+  /**
+   * Returns the scenario text of the counterexample in a violated cell.
+   * @param {number} cell
+   */
   async runOf(cell) {
     return this.isStarting ? null : ((await this.#searcher?.ask("scenario", { cell })) ?? null);
   }

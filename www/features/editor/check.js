@@ -35,7 +35,7 @@ export class SourceCheck {
     // `undo` follows each of the user's actions, which may have switched a rule.
     app.on(["open", "undo", "restored"], () => this.#last && !this.#last.basis.matches && this.clear());
     app.on(["panel", "language"], () => this.#last && this.#refresh());
-    // Whoever moves the run wants to see it.
+    // Hide the report when the user moves through the run, so that the stage is visible again.
     app.on("refresh", () => this.#isShown && this.#setShown(false));
   }
 
@@ -84,7 +84,7 @@ export class SourceCheck {
     this.#setShown(false);
   }
 
-  /** The result in a line; null without one. */
+  /** Returns the check's result as one line, or null if there is none. */
   status() {
     if (!this.#last) return null;
     const toggle = link(this.app.t(this.#isShown ? "check.close" : "check.report"), () =>
@@ -144,7 +144,8 @@ export class SourceCheck {
         title: text,
       });
     };
-    // The reasons for no verdict, and the bounds of a pass, must be read before anything that holds.
+    // The caveats come first: why there is no verdict, or within which bounds the check passed, must be read before the
+    // properties that hold.
     const parts = [caveatList(app, search), reportView(app, search, (line) => this.#goTo(line))];
     return html`
       <header>

@@ -33,7 +33,7 @@ export class SourceEditor extends CodeEditor {
   /** Names for completion, from the last source that could be read. @type {import("../../../crates/web/types/types.js").Name[]} */
   names = [];
   #access;
-  /** The limits on typing in a usual source, and in a task. */
+  /** The editor extensions that restrict typing, for an ordinary source and for a task. */
   #limits;
 
   /**
@@ -57,7 +57,7 @@ export class SourceEditor extends CodeEditor {
     ]);
     this.#access = access;
     this.#limits = { usual: isForReading() ? readOnly(onNumber) : [], task: [onlyInGaps(onLocked), indentAfterPass] };
-    // The editor gets its height only when its styles have come.
+    // The editor has its height only after its style sheet has loaded, so scroll to the gap on resize.
     new ResizeObserver(() => this.#showGap()).observe(host);
   }
 
@@ -77,7 +77,8 @@ export class SourceEditor extends CodeEditor {
 
   /** @param {import("./coverage.js").LineMark[]} marks */
   setCoverage(marks) {
-    // An edit has removed them already, and nothing may be dispatched during it.
+    // Skip the dispatch if there is nothing to change: an edit has already removed the marks, and nothing may be
+    // dispatched during an edit.
     if (marks.length + this.view.state.field(coverage).size > 0) this.view.dispatch({ effects: setCoverage.of(marks) });
   }
 
@@ -92,7 +93,7 @@ export class SourceEditor extends CodeEditor {
   }
 
   /**
-   * Makes the selected lines the solution of a task.
+   * Marks the selected lines as the solution of a task, which students will have to write.
    * @param {string} header put before the source
    * @returns {boolean} false if nothing is selected
    */

@@ -1,10 +1,10 @@
-// Completions while somebody types: the names of the text and of its language, by their kinds.
+// Completions in the protocol editor: the names that the source code and its language define, chosen by their kind.
 
 /** @typedef {import("../../../crates/web/types/types.js").Name} Name */
 /** @typedef {import("@codemirror/autocomplete").CompletionContext} Context */
 
 /**
- * The kinds of names that fit behind what stands before the cursor, the first that does.
+ * The kinds of names to offer, by the text before the cursor. The first matching entry applies.
  * @type {{before: RegExp, kinds: string[]}[]}
  */
 const PLACES = [
@@ -26,14 +26,14 @@ export function offered(context, names) {
   const line = context.state.doc.lineAt(context.pos);
   const before = line.text.slice(0, context.pos - line.from);
   const kinds = PLACES.find((place) => place.before.test(before))?.kinds ?? [];
-  // Nothing is offered where nothing has begun, nor in a comment or the name of a new function or class.
+  // Offer nothing before a word has been started, nor in a comment or in the name of a new function or class.
   const hasBegun = /[\w.]$|\(["']$/.test(before) && !/#|^\s*(def|class) /.test(before);
   if (!word || !(hasBegun || context.explicit)) return null;
   const fitting = names.filter(({ kind }) => kinds.includes(kind));
   if (fitting.length === 0) return null;
   const isName = kinds[0] === "rule" || kinds[0] === "timer";
   const typed = /[\w-]*$/.exec(before)?.[0];
-  // A word that is whole needs no list with itself alone.
+  // If the typed word is already a complete name, no list is needed.
   if (fitting.some(({ text }) => text === typed) && !context.explicit) return null;
   const start = isName ? word.from : context.pos - (/\w*$/.exec(before)?.[0].length ?? 0);
   return {

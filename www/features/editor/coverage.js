@@ -1,5 +1,5 @@
-// What a search has reached, in the source: how often each handler ran, and the lines that never did. The marks go at
-// the first change, since they are about the text as it was.
+// Shows a search's code coverage in the editor: how often each handler ran, and the lines that never did. The marks are
+// removed at the first edit, since they describe the source as it was.
 
 import { Decoration, EditorView, GutterMarker, StateEffect, StateField, gutter } from "../../vendor/codemirror.js";
 

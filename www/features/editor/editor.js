@@ -1,5 +1,5 @@
-// The panel of protocols that are written as text. Fetched, with its words, its sheet and the editor, when it is first
-// shown.
+// The panel for user-defined protocols. It is loaded, with its translations, its style sheet and the editor, when it is
+// first shown.
 
 import { addWords } from "../../i18n/i18n.js";
 import english from "../../locale/en.editor.js";

@@ -14,7 +14,10 @@ const marksOf = (text) => (text ? callCore(() => taskMarks(text)) : NO_MARKS);
 
 /** @param {string} text */
 export const isTask = (text) => marksOf(text).isTask;
-/** Names the task that a students' version belongs to. @param {string} text */
+/**
+ * Returns the checksum that identifies which task a students' version belongs to.
+ * @param {string} text
+ */
 export const checksumOf = (text) => marksOf(text).checksum ?? undefined;
 /** True for the students' version of a task. @param {string} text */
 export const isHandout = (text) => checksumOf(text) !== undefined;
@@ -48,7 +51,7 @@ export function onlyInGaps(onRefusal) {
 }
 
 /**
- * The changes that make the selected lines a solution.
+ * Returns the editor changes that mark the selected lines as a task's solution.
  * @param {EditorState} state
  */
 export function hiding({ doc, selection: { main } }) {

@@ -1,4 +1,5 @@
-// The grading of one text of a task. If a teacher's solution passes, the handout is graded too, for the students' link.
+// Grades one version of a task's source code. If a teacher's solution passes, the handout (the students' version) is
+// graded too, for the students' link.
 
 import { assignmentOf, taskConclusion } from "../../../pkg/consensus_playground.js";
 import { callCoreAsync } from "../../core/engine.js";
@@ -15,7 +16,10 @@ const GRADES = /** @type {const} */ ({ holds: "met", violated: "failed", inconcl
 const readTask = (/** @type {string} */ source) => callCoreAsync(() => assignmentOf(source));
 
 export class Grading {
-  /** One for each requirement so far. @type {Result[]} */
+  /**
+   * The result of each requirement that has been graded so far.
+   * @type {Result[]}
+   */
   results = [];
   /** @type {{error: import("../../core/types.js").CoreError, isInHandout: boolean} | null} */
   mistake = null;

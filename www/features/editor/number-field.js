@@ -3,7 +3,7 @@
 import { button, unlessTyping, withValue } from "../../ui/components.js";
 import { html } from "../../ui/html.js";
 
-/** From this value on a step is ten. */
+/** From this value on, the buttons change the number by ten instead of one. */
 const LARGE = 100;
 const ID = "protocol-number";
 

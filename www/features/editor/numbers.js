@@ -1,14 +1,15 @@
-// Text for fingers, which have no room to type: it is read, and its numbers are buttons.
+// The editor's mode for phones, which have no room for typing: the source is read-only, and its numbers are buttons
+// that change them.
 
 import { Decoration, EditorState, EditorView, ViewPlugin, syntaxTree } from "../../vendor/codemirror.js";
 
 /** @typedef {{from: number, value: number, line: number}} Literal a number in the source */
 
-/** True if the page is too narrow for typing, and touched by fingers. */
+/** Returns true if the page is too narrow for typing and is used by touch. */
 export const isForReading = () => matchMedia("(max-width: 860px) and (pointer: coarse)").matches;
 
 /**
- * A text that is read, with its numbers as buttons.
+ * Returns the editor extensions that make the source read-only and turn its numbers into buttons.
  * @param {(number: Literal) => void} choose
  */
 export function readOnly(choose) {

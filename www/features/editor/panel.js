@@ -18,11 +18,14 @@ import { TypedSource } from "./typed-source.js";
 /** @import { App } from "../../run/app.js" */
 /** @import { PanelRequest } from "../../run/panels.js" */
 
-/** The status links to so many errors. */
+/** The maximum number of errors that the status line links to. */
 const LINKS_MAX = 10;
-/** A new task has at most so many nodes, so that its searches end. */
+/** The maximum number of nodes in a new task, so that the searches that grade it terminate. */
 const TASK_NODES = 3;
-/** The figure is tried at so many steps of a run, and later at each step that is shown. */
+/**
+ * The number of initial steps of a run at which the source's figure is checked for errors. After that, it is checked at
+ * each step that is shown.
+ */
 const FIGURE_STEPS = 64;
 
 /** @param {HTMLElement} host @param {App} app */
@@ -33,9 +36,15 @@ class ProtocolPanel {
   #examples = null;
   /** The number that was tapped. @type {import("./numbers.js").Literal | null} */
   #number = null;
-  /** The saved answer to the task that was just opened anew. @type {import("../../run/saved-runs.js").SavedRun | undefined} */
+  /**
+   * The user's saved answer to the task that was just reopened.
+   * @type {import("../../run/saved-runs.js").SavedRun | undefined}
+   */
   #answer;
-  /** The first function of the figure that was seen to fail in a run. @type {{playground?: unknown, failure?: import("../../../crates/web/types/types.js").TextProblem | null}} */
+  /**
+   * The first failure of one of the figure's functions, and the run in which it was seen.
+   * @type {{playground?: unknown, failure?: import("../../../crates/web/types/types.js").TextProblem | null}}
+   */
   #figure = {};
   /** True if the editor gets the focus as soon as it has its text. */
   #wantsFocus = false;
@@ -68,10 +77,10 @@ class ProtocolPanel {
     this.#check = new SourceCheck(app, this.#code, changed);
     app.on(["open", "restored"], () => this.#onOpen());
     app.on("saved", changed);
-    // The browser asks before a text is lost that its storage has refused.
+    // Have the browser ask before closing the page if the typed source could not be saved to storage.
     addEventListener("beforeunload", (event) => app.savedRuns.hasUnstoredSource && event.preventDefault());
     app.on("language", () => {
-      // Reading again translates the problem.
+      // Read the source again, so that its errors appear in the new language.
       if (this.#source.problems.length > 0) void this.#source.read();
       this.#figure = {};
       this.#task.show();
@@ -219,7 +228,10 @@ class ProtocolPanel {
     );
   }
 
-  /** A failing function of `show(…)` stops no run, and would else only leave a gap in the figure. */
+  /**
+   * Returns a warning if a function passed to `show(…)` fails. Such a failure does not stop the run, and would
+   * otherwise only leave a gap in the figure.
+   */
   #figureWarning() {
     const { playground, frame, hasSource } = this.app.run;
     const { running, problems } = this.#source;
@@ -243,7 +255,7 @@ class ProtocolPanel {
     if (answer && !hasTyped)
       return html`${app.t("task.saved")} ${link(app.t("task.restore"), () => app.savedRuns.restore(answer).catch((error) => app.reportError(error)))}`;
     const words = this.#check.status() || divergence || app.t(divergence === null ? "protocol.begin" : "protocol.same");
-    // The violation's card waits behind the panel.
+    // This panel covers the card that explains a violation, so link to that card.
     const isViolated = app.run.frame.last.violated.length > 0;
     return html`${words} ${isViolated && link(app.t("protocol.broken"), () => app.panels.show(""))}`;
   }
@@ -274,7 +286,7 @@ function taskHeader(app) {
 }
 
 /**
- * The latest saved answer to a task that was opened anew, from its lesson or its link.
+ * Returns the user's latest saved answer to a task that was reopened from its lesson or its link.
  * @param {App} app
  * @param {string} shown
  */

@@ -1,5 +1,5 @@
-// The run that is shown, with another text for its protocol. It is always made from the run as it was before the text
-// was touched: a word that is half written may make most of it impossible, and the next letter brings it back.
+// Replays the open run with edited source code for its protocol. Each replay starts from the run as it was before the
+// first edit: a half-typed word may make most of the run impossible, and the next letter must bring it back.
 
 import { MESSAGE, ROW } from "../../core/action-rows.js";
 import { callCoreAsync, fetchMore, fetchPart, fetchProtocol } from "../../core/engine.js";
@@ -8,24 +8,36 @@ import { inSlices } from "../../run/slices.js";
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../core/types.js").Playground} Playground */
 
-/** After this pause the rest of the page learns of the change, which is too slow for each keystroke. */
+/**
+ * The pause in milliseconds after which the rest of the page is notified of an edit. Notifying it on each keystroke
+ * would be too slow.
+ */
 const REST_MS = 600;
 
 export class Rewriting {
-  /** The run before its text was touched, which nobody sees. @type {Playground | null} */
+  /**
+   * The run as it was before its source was edited. It is kept but not shown.
+   * @type {Playground | null}
+   */
   #before = null;
-  /** The run that came of it, and its moments when it was made. */
+  /**
+   * The run that the last replay produced, with its branch, length and cursor at that time, to detect whether it has
+   * changed since.
+   */
   #made = { playground: /** @type {Playground | null} */ (null), moments: "", index: 0 };
-  /** The moment that was looked at, which a shorter run may not have. */
+  /** The step that the user was viewing, which a shorter replay may not reach. */
   #index = 0;
-  /** The change of the text; it stands where the run diverges. */
+  /** The undo entry for the edit of the source. Its index is the step at which the replay diverges. */
   #userAction = { action: { type: "text" }, branch: 0, index: Infinity };
   #rest = 0;
   /** Counts replays: only the last one is shown. */
   #ticket = 0;
-  /** Whether the run was the user's own before the first keystroke; null before that. @type {boolean | null} */
+  /**
+   * Whether the run counted as modified by the user before the first keystroke; null until that keystroke.
+   * @type {boolean | null}
+   */
   #wasModified = null;
-  /** True while the run is replaced by one with another text. */
+  /** True while the open run is being replaced by its replay with the edited source. */
   isShowing = false;
 
   /** @param {App} app */
@@ -34,16 +46,19 @@ export class Rewriting {
     app.on("act", () => (this.#wasModified = null));
   }
 
-  /** Fetches all that a change needs, so that it comes at once. */
+  /** Loads all code that a replay needs, so that the first edit takes effect without delay. */
   async prepare() {
     const { app } = this;
     // Typed source code may declare symmetric nodes.
     await Promise.all([fetchMore(), fetchProtocol(app.run.about.protocol), app.run.hasSource && fetchPart("symmetry")]);
-    // Put into the core, too, where nobody waits for it.
+    // This call also installs the fetched code in the core, at a time when the user is not waiting for it.
     await callCoreAsync(() => app.run.playground.program());
   }
 
-  /** Saves a typed text, which makes the run the user's own. @param {string} text */
+  /**
+   * Saves typed source code as a draft, which marks the run as modified by the user.
+   * @param {string} text
+   */
   keep(text) {
     this.#wasModified ??= this.app.run.isModified;
     this.app.savedRuns.setDraft("protocol", text);
@@ -61,7 +76,7 @@ export class Rewriting {
   }
 
   /**
-   * Shows the present run with that text, at the moment that is shown.
+   * Replays the open run with the given source code, and shows it at the same step.
    * @param {string} text
    * @returns {Promise<string | null>} where it diverges, in words; empty where it does not; null if the replay was
    *   stopped or abandoned, and the run stays
@@ -98,11 +113,11 @@ export class Rewriting {
     return divergence;
   }
 
-  /** Keeps the present run, which the next texts are tried on, and which is come back to. */
+  /** Keeps the current run as the base on which later edits are replayed, and to which Undo returns. */
   #begin() {
     const { app } = this;
     const { scenarioId, isModified } = app.run;
-    // It stays as it is, with all its branches, for whoever takes the change back.
+    // Keep the run unchanged, with all its branches, in case the user undoes the edit.
     const playground = (this.#before = app.run.retain());
     const { last } = app.undo;
     const back = app.undo.clear();
@@ -128,7 +143,7 @@ export class Rewriting {
     const { selection } = app.run;
     app.run.setOrigin({ scenarioId: null });
     app.run.markModified();
-    // Its link is made, and put into the address, after it has been drawn.
+    // The run's link is built, and written to the address bar, only after the run has been drawn.
     this.isShowing = true;
     try {
       app.run.resume(playground, false);
@@ -149,7 +164,7 @@ export class Rewriting {
 function turnOf(one, other) {
   const [before, after] = [one, other].map((run) => run.diagram(run.cursor().branch, 0, run.cursor().length));
   let at = 0;
-  // The columns before a message's id say what an action is.
+  // Compare only the columns before the message id, which are the ones that identify an action.
   while (at < before.length && (at % ROW >= MESSAGE || before[at] === after[at])) at++;
   return Math.floor(at / ROW);
 }

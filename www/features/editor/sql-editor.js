@@ -36,7 +36,10 @@ const SHADES = HighlightStyle.define([
   { tag: tags.comment, color: "var(--soft)", fontStyle: "italic" },
 ]);
 
-/** The number of a line, or zero for none. @type {ReturnType<typeof StateEffect.define<number>>} */
+/**
+ * The editor effect that sets the line of the current step: a line number, or zero for none.
+ * @type {ReturnType<typeof StateEffect.define<number>>}
+ */
 const setPresentLine = StateEffect.define();
 
 const presentLine = StateField.define({

@@ -1,5 +1,5 @@
-// A run's SQL beside the stage. The run follows each edit. If the model refuses the text, the reason takes the
-// place of the figure, whose verdicts are about another text.
+// The panel with a run's SQL, beside the stage. The run is updated after each edit. If the database model rejects the
+// SQL, the reason replaces the figure, whose verdicts would be about the previous SQL.
 
 import { fetchPart } from "../../core/engine.js";
 import { isCoreError, whyOf, withRetry } from "../../core/errors.js";
@@ -20,7 +20,7 @@ void addStyles("features/editor/editor.css");
 
 /** An edit runs after this pause in typing. */
 const PAUSE_MS = 20;
-/** A first refusal is shown after this pause, since it may be a half-written word. */
+/** The pause in milliseconds before a first error is shown, since it may be due to a half-typed word. */
 const PATIENCE_MS = 500;
 
 export class SqlPanel {

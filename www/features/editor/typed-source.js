@@ -42,12 +42,12 @@ export class TypedSource {
     this.rewriting = new Rewriting(app);
   }
 
-  /** True if the stage shows a former text. */
+  /** True if the typed source could not be run, so that the stage still shows an earlier version. */
   get isRefused() {
     return this.problems.length > 0 || this.isStopped;
   }
 
-  /** True if something was typed and has not been read. */
+  /** True if the user has typed something that has not been parsed yet. */
   get isUnread() {
     return this.#pause !== 0;
   }
@@ -142,7 +142,7 @@ export class TypedSource {
     return text;
   }
 
-  /** A draft is drawn first: it may be the reason why the tab was closed. */
+  /** Parses a saved draft only after it has been drawn, because running it may be what made the user close the tab. */
   async #readOnceDrawn() {
     const { playground } = this.app.run;
     await new Promise(requestAnimationFrame);

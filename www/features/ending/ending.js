@@ -106,7 +106,7 @@ export class Ending {
     return this.#step?.branch === branch && this.#step.index === index && !this.#app.run.isModified;
   }
 
-  /** Lets the card of a violation lead to the answer. */
+  /** Passes the question and the address of this run's answer page to the violation card, which links to it. */
   #offerAnswer() {
     const [app, card] = [this.#app, this.#point?.card];
     const offer = card && {
@@ -158,13 +158,14 @@ export class Ending {
     app.run.setHeadline(card ? headlineOf(card, app.language) : null);
     this.#host.ariaLabel = app.t("ending.label");
     render(endingCard(app, { card, play: play?.id, close: () => this.close() }), this.#host);
-    // The remedy matters more than the explanation, which the full answer has.
+    // If the card overflows, make room for the remedy: it matters more than the explanation, which the full answer page
+    // has too.
     const text = /** @type {HTMLElement} */ (this.#host.firstElementChild);
     this.#host.classList.remove("tight");
     this.#host.classList.toggle("tight", text.scrollHeight > text.clientHeight && Boolean(card?.remedy));
   }
 
-  /** Play replays a run that has ended. */
+  /** Handles Play after the run has ended, by replaying it from the start. */
   #onPlay() {
     const [{ playback }, step, wasShown] = [this.#app, this.#step, this.#isShown];
     this.close();

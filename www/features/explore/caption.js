@@ -1,5 +1,5 @@
-// The words under which a found run is sent to others: a title that says what it shows, and a sentence for its end
-// that says why. The explorer writes both into the run.
+// The texts with which a run found by the explorer is shared: a title that says what the run shows, and a note on its
+// last step that says why. The explorer writes both into the run.
 
 import { goalWords, propertyWords } from "./parts.js";
 import { plain } from "../../core/names.js";

@@ -35,7 +35,7 @@ export class Counterexamples {
     this.explorer = explorer;
   }
 
-  /** The names of those that need no rule off. */
+  /** Returns the names of the known counterexamples that occur with all rules on. */
   withAllRules() {
     return this.#known.map(({ entry }) => entry.rule).filter((id) => !ruleOf(this.app, id));
   }
@@ -58,7 +58,7 @@ export class Counterexamples {
   update(wanted, startsNow) {
     const { root } = this;
     const { playground } = this.app.run;
-    // Counterexamples are known for built-in sources only, so an edit makes it another subject.
+    // Counterexamples are known only for built-in sources, so the cache key includes the source code.
     const subject = subjectOf(this.app) + (playground.program() ?? "");
     if (this.#subject !== subject)
       [this.#subject, this.#known, this.#isChosen] = [subject, playground.knownCounterexamples(), false];
@@ -145,7 +145,8 @@ export class Counterexamples {
 }
 
 /**
- * A counterexample has its own setup, and the user has asked for one change only.
+ * Tells the user what else a known counterexample's setup has changed, such as the number of nodes or other rules,
+ * since the user asked only to switch off one rule.
  * @param {App} app @param {string} rule @param {number} formerNodes
  */
 function tellOtherChanges(app, rule, formerNodes) {

@@ -53,7 +53,8 @@ class ExplorePanel {
       this.#showParts(request);
     } catch (error) {
       if (!["subject", "part"].includes(Object(error).kind)) throw error;
-      // A link carries its source, but the known counterexamples start from the built-in one. A cell needs its table.
+      // Fetch the missing code and retry. A link carries its own source, but the known counterexamples start from the
+      // built-in one, and a cell needs its table of designs.
       const { playground } = app.run;
       callCoreAsync(() => app.run.playground === playground && this.#showParts(request)).catch((lost) =>
         app.reportNotFetched(lost),

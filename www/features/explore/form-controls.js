@@ -37,7 +37,10 @@ export const numberInput = (name, value, set, { min, max, placeholder }) => html
     placeholder=${placeholder} .value=${value}
     @input=${withValue(set)} @change=${withValue((entered, input) => (input.value = String(set(entered))))}>`;
 
-/** A whole number from 0 on. @param {string} name @param {number | string} value @param {number} max @param {(value: number) => number | string} set */
+/**
+ * Returns an input for an integer from 0 to `max`.
+ * @param {string} name @param {number | string} value @param {number} max @param {(value: number) => number | string} set
+ */
 export const bounded = (name, value, max, set) =>
   numberInput(name, value, (entered) => set(Math.max(0, Math.min(max, Math.floor(Number(entered)) || 0))), {
     min: 0,

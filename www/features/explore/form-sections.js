@@ -13,7 +13,10 @@ const GOALS = /** @type {const} */ (["violation", "leaders", "candidates", "expe
 const BUDGET_MAX = 99;
 const WAIT_MAX_MS = 3_600_000;
 const SEED_MAX = 2 ** 32 - 1;
-/** The kinds of events that most searches use; the others are folded away. */
+/**
+ * The number of kinds of events that are always shown, which are those that most searches use. The others are
+ * collapsed.
+ */
 const USUAL_KINDS = 5;
 
 /** @param {SearchForm} form */
@@ -44,7 +47,11 @@ export function originSection(form) {
   return [row("from", app.t("explore.from"), origin), quiet(originWords(form))];
 }
 
-/** A search has the rules that hold at the present step, wherever it begins. @param {SearchForm} form */
+/**
+ * Describes the conditions under which a search starts. A search uses the rules as they are at the current step,
+ * wherever it begins.
+ * @param {SearchForm} form
+ */
 function originWords({ app, isFromHere }) {
   const { cursor, rules, checks } = app.run.frame;
   const violated = checks.filter((check) => check.violated).map(({ id }) => id);
@@ -86,7 +93,10 @@ export function strategySection(form) {
   const strategy = select("search", strategies, values.search, (value) => form.choose("search", value));
   const seed = bounded("seed", values.seed, SEED_MAX, (number) => (values.seed = String(number)));
   const offers = textArea("offers", values.offers, (text) => (values.offers = text), { rows: 4 });
-  /** A checkbox that is on while a list lacks a member. @param {string} words @param {"silent" | "off"} key @param {string} member */
+  /**
+   * Returns a checkbox that is checked while `member` is absent from the list `values[key]`.
+   * @param {string} words @param {"silent" | "off"} key @param {string} member
+   */
   const exclusion = (words, key, member) =>
     checkbox(words, !values[key].includes(member), (isOn) => {
       values[key] = isOn ? values[key].filter((other) => other !== member) : [...values[key], member];

@@ -15,7 +15,10 @@ import { subjectOf } from "./parts.js";
 /** @typedef {(request: import("../../core/search/search.js").Request, basis: Basis) => void} Start */
 
 export class SearchForm {
-  /** What the protocol offers. Like the values, it is filled in before the form is first drawn. */
+  /**
+   * The search options that the protocol supports. Like the form's values, they are filled in before the form is first
+   * drawn.
+   */
   offered = /** @type {import("../../../crates/web/types/types.js").SearchOptions} */ ({});
   values = /** @type {Form} */ ({});
   /** True if the chosen strategy draws random runs. */
@@ -49,7 +52,7 @@ export class SearchForm {
     return this.app.run.playground.searchPlan(fieldsOf(this.values), isKnown, WORKERS);
   }
 
-  /** The user's values stay as long as the protocol does. */
+  /** Updates the form, keeping the user's values as long as the protocol stays the same. */
   update() {
     if (this.#subject !== subjectOf(this.app)) this.#reset(this.defaults());
     this.#show();
@@ -120,7 +123,11 @@ export class SearchForm {
   }
 }
 
-/** A cell's search begins after the steps of its table. @param {App} app @param {string} text */
+/**
+ * Returns the number of steps in a scenario. The search of a cell in a table of designs begins after the table's own
+ * steps.
+ * @param {App} app @param {string} text
+ */
 function lengthOf(app, text) {
   const run = app.engine.Playground.fromText(text);
   const { length } = run.cursor();

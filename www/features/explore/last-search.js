@@ -18,7 +18,10 @@ const SHOW_EVERY_MS = 200;
 export class LastSearch {
   root = h("div", { class: "explore-progress" });
   status = h("p", { class: "unseen", role: "status", "aria-live": "polite" });
-  /** With the form's question at its start. @type {{search: Search, basis: Basis, question: string} | null} */
+  /**
+   * The last search, with the question that the form showed when it started.
+   * @type {{search: Search, basis: Basis, question: string} | null}
+   */
   #asked = null;
   #announced = { state: "", atMs: 0 };
   #showSoon = throttle(
@@ -73,7 +76,7 @@ export class LastSearch {
     const { root } = this;
     const { search, basis, question } = this.#asked;
     if (!basis.matches) {
-      // It may have run for minutes, and the user may come back.
+      // Pause the search instead of ending it: it may have run for minutes, and the user may return to its run.
       search.pause();
       return this.#hide();
     }

@@ -7,7 +7,7 @@ import { cellRequest } from "../../run/basis.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 
-/** The names of what a search leaves out, in the order in which the core counts it. */
+/** The names of the reasons for which a search prunes an action or state, in the order of the core's counts. */
 export const PRUNED = ["dead", "idle", "equal", "reordered", "budget", "depth"];
 
 /** A search's goal, in words. @param {App} app @param {import("../../core/search/search.js").Form} form */
@@ -19,7 +19,8 @@ export function goalWords(app, { goal, goalText }) {
 }
 
 /**
- * The subject of a search: a protocol that is a text becomes another one when that is changed.
+ * Returns a key that identifies the protocol being searched. For a user-defined protocol, editing the source can change
+ * the key.
  * @param {App} app
  */
 export function subjectOf(app) {
@@ -40,7 +41,8 @@ export function subjectOf(app) {
 }
 
 /**
- * A property to look for the violation of, in words. @param {App} app @param {string} word
+ * Returns the description of a property whose violation is searched for.
+ * @param {App} app @param {string} word
  */
 export function propertyWords(app, word) {
   return (

@@ -6,7 +6,7 @@ import { button, heading, icon } from "../../ui/components.js";
 import { html } from "../../ui/html.js";
 import { counterexampleName } from "./parts.js";
 
-/** The list of all rules follows the questions. */
+/** The maximum number of rules that get their own question. The list of all rules follows the questions anyway. */
 const RULES_MAX = 2;
 const CLIENT_PROPERTIES = /** @type {const} */ (["linearizable", "answered-unrepaired"]);
 

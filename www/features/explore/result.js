@@ -26,7 +26,10 @@ const [STATES_REACHED, DEPTH_REACHED] = ["states reached", "depth reached"];
 /** Only the smallest unfinished budgets are listed. */
 const UNFINISHED_MAX = 4;
 
-/** The found run that a playground was opened with. @type {WeakMap<object, Counterexample>} */
+/**
+ * Maps each playground that was opened from a search result to that result.
+ * @type {WeakMap<object, Counterexample>}
+ */
 const opened = new WeakMap();
 
 /** @param {App} app @param {Search} search @param {Basis} basis @param {Template} statistics */
@@ -53,7 +56,10 @@ export function originWords(app, search) {
   });
 }
 
-/** Empty if no violation was found. @param {App} app @param {Search} search */
+/**
+ * Describes the violation that a search found. Empty if it found none.
+ * @param {App} app @param {Search} search
+ */
 export function violationWords(app, search) {
   const property = search.found?.view?.property;
   if (!property) return "";
@@ -182,7 +188,7 @@ function limits(app, search) {
   const { off } = search.plan;
   const collisions = (collisionsMillionths / 1e6).toLocaleString(app.language, { maximumFractionDigits: 6 });
   const items = [
-    // This stands for the core's note on the budget, whose words are those of the command line.
+    // This replaces the core's note on the budget, which is worded for the command line.
     app.t("explore.assumes.budget"),
     app.t("explore.assumes.time"),
     ...search.caveats.map(

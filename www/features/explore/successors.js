@@ -13,7 +13,7 @@ import { guard, html, render, repeat } from "../../ui/html.js";
 /** @typedef {{key: string, label: string, action: Action}} Candidate */
 
 const MESSAGES_MAX = 40;
-/** The digits of a state's number that tell neighbours apart. */
+/** The number of digits of a state's fingerprint that are shown, enough to tell neighbouring states apart. */
 const DIGITS = 4;
 
 /** @param {App} app */
@@ -24,7 +24,7 @@ export function createSuccessors(app) {
     update() {
       if (app.playback.playing)
         return render([heading(app.t("explore.around")), quiet(app.t("explore.aroundPlaying"))], root);
-      // Trying every action takes time.
+      // Trying every action is slow, so redraw only when the state, language or step has changed.
       const state = [app.run.playground.fingerprint(), app.language, app.run.frame.cursor.index];
       render(
         guard(state, () => graph(app)),

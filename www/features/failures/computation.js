@@ -1,4 +1,4 @@
-// The table of the present run, computed seed by seed in a worker.
+// Computes the table of failures for the open run, one seed at a time in a worker.
 
 import { RequestWorker } from "../../core/search/request-worker.js";
 
@@ -16,11 +16,17 @@ export class Computation {
   table = null;
   /** Why the run has no table. @type {Phrase | null} */
   refusal = null;
-  /** The ids of the subjects that give a table for the run's nodes. @type {string[]} */
+  /**
+   * The ids of the protocols for which a table can be computed with the run's nodes.
+   * @type {string[]}
+   */
   offered = [];
   /** Why the worker has failed. @type {unknown} */
   error = null;
-  /** While `starting`, the table is a former run's. @type {"starting" | "running" | "done"} */
+  /**
+   * The state of the computation. While it is `starting`, `table` still belongs to the previous run.
+   * @type {"starting" | "running" | "done"}
+   */
   state = "starting";
   /** @type {RequestWorker<Answers> | null} */
   #worker = null;
@@ -32,7 +38,10 @@ export class Computation {
     this.onChange = onChange;
   }
 
-  /** Turns to a scenario. The results so far stay if that scenario has the same table. @param {string} text */
+  /**
+   * Starts computing the table for a scenario. The results so far are kept if that scenario has the same table.
+   * @param {string} text
+   */
   async start(text) {
     const ticket = ++this.#ticket;
     this.state = "starting";
@@ -58,7 +67,10 @@ export class Computation {
     }
   }
 
-  /** The text of a row's run. @param {{row: number, seed: number, chinese: string[]}} fields */
+  /**
+   * Returns the scenario text of the run behind a row of the table.
+   * @param {{row: number, seed: number, chinese: string[]}} fields
+   */
   scenario(fields) {
     return this.#worker?.ask("scenario", fields);
   }

@@ -26,7 +26,7 @@ export async function addFailures(stage, app) {
     termTable(),
     fetchMore(),
     addStyles("features/failures/failures.css"),
-    // English stands in.
+    // If the translations cannot be fetched, English is shown instead.
     fetchWords(app.language).catch(() => null),
   ]);
   stage.after(new FailuresPanel(app, terms).element);
@@ -124,7 +124,7 @@ class FailuresPanel {
     const [{ shown }, manual] = [this.#rowRun, manualAddress("sites")];
     const hint = app.t(state === "running" ? "failures.computing" : "failures.hint");
     const remarks = [...table.remarks.map((remark) => failureText(app, remark)), hint];
-    // The open row may be from an earlier stage of the table.
+    // Match by name, because the open row may come from an earlier, partial version of the table.
     const marked = table.rows.find((row) => shown && inEnglish(row.name) === inEnglish(shown.name)) ?? null;
     return html`
       <div class="failures-card">

@@ -1,4 +1,4 @@
-// The run of a row, opened in place of the user's run.
+// Opens the run behind a row of the table of failures, in place of the user's run.
 
 import { inEnglish } from "../../i18n/phrase.js";
 import { setAside } from "../../run/set-aside.js";
@@ -19,7 +19,10 @@ export class RowRun {
   #row = null;
   /** The latest request, until its run is open. The request starts once the table is up to date. @type {Request | null} */
   #awaited = null;
-  /** The user's run. @type {ReturnType<typeof setAside> | null} */
+  /**
+   * The user's own run, set aside while a row's run is open.
+   * @type {ReturnType<typeof setAside> | null}
+   */
   #own = null;
   /** True if the setup was edited since the user's run was set aside. */
   #isEdited = false;
@@ -59,7 +62,7 @@ export class RowRun {
     return this.#isEdited ? null : (this.#own ?? this.app.run).scenarioId;
   }
 
-  /** The row whose run is open. One that came as a link is known by its title and seed. */
+  /** The row whose run is open. A run that was opened from a link is matched to its row by title and seed. */
   get shown() {
     const { about, isModified } = this.app.run;
     const isOpen = (/** @type {Row} */ row) =>

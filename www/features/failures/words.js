@@ -9,7 +9,10 @@ import english from "../../locale/en.failures.js";
 
 let inChinese = inEnglish;
 
-/** In these phrases every single word in a hole is a name or a number, so none is looked up. */
+/**
+ * Loads the Chinese for the core's phrases in the table. Single words in their placeholders are always names or
+ * numbers, so they are not translated.
+ */
 export async function loadChinese() {
   const { Translator, tableOf } = await import("../../i18n/messages.js");
   const translator = new Translator(await tableOf("failures", textOf));

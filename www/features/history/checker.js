@@ -1,5 +1,5 @@
-// Checks one history at a time in slices. Between two slices calls are read, so that a check
-// can be stopped or another one begun.
+// Checks one history at a time, in time slices. Incoming calls are handled between slices, so that a check can be
+// stopped or another one started.
 
 import init, {
   Judging,
@@ -13,8 +13,8 @@ import { compiled } from "../../lib/files.js";
 import { yieldToCalls } from "../../lib/rpc.js";
 
 /**
- * A history to check: by all models, or with `byLevels` by the levels of isolation if it has transactions, and with
- * `isFile` its preview.
+ * A request to check a history against all consistency models. With `byLevels`, a history of transactions is checked
+ * against the isolation levels instead. With `isFile`, a preview of the file is returned too.
  * @typedef {{text: string, object: string | null, steps: number, memoryBytes: number, byLevels?: boolean,
  *   isFile?: boolean}} Question
  * @typedef {import("../../../crates/consistency/types/types.js").Facts} Facts
@@ -45,7 +45,10 @@ const STEPS_AT_FIRST = 2000;
 export class Checks {
   /** The last history, if it could be read. @type {Judging | null} */
   #judging = null;
-  /** Counts checks and stops: a check goes on while the count is its own. */
+  /**
+   * Incremented by each new check and each stop. A check continues only while this still has the value that it started
+   * with.
+   */
   #ticket = 0;
 
   /** @param {number} sliceMs how long it may take until calls are read again */
@@ -53,7 +56,10 @@ export class Checks {
     this.sliceMs = sliceMs;
   }
 
-  /** Must be answered before any other call. @returns {Promise<Models>} */
+  /**
+   * Loads the core and the checker. This must complete before any other call.
+   * @returns {Promise<Models>}
+   */
   async load() {
     const part = compiled(PART);
     await Promise.all([init({ module_or_path: compiled(MODULE) }), part]);
@@ -85,7 +91,10 @@ export class Checks {
     return { ...judging.picture(model), markup: judging.pictureMarkup(model), overview: judging.overview(model) };
   }
 
-  /** A file that cannot be read has a preview too. @param {Question} question @param {OnProgress} onProgress */
+  /**
+   * Parses a history for checking. A preview is reported even for a file that cannot be parsed.
+   * @param {Question} question @param {OnProgress} onProgress
+   */
   #open({ text, object, steps, memoryBytes, isFile }, onProgress) {
     this.#judging?.free();
     this.#judging = null;
@@ -110,7 +119,7 @@ export class Checks {
         const standing = /** @type {Standing} */ (inPhrases(Playground, () => judging.advance(share)));
         const passed = performance.now() - now;
         now += passed;
-        // A quarter of a slice each, whatever a step costs here.
+        // Adapt the number of steps per call, so that a call takes about a quarter of a time slice on this machine.
         share = Math.max(100, Math.min(2e6, share * Math.max(0.25, Math.min(4, sliceMs / 4 / Math.max(0.05, passed)))));
         if (standing.model && standing.verdict) addCycle(judging, standing.model, standing.verdict);
         if (standing.verdict || now - toldAt > 100) {

@@ -1,4 +1,5 @@
-// Asks the worker to check, or, where there can be none, the page itself in slices that nobody feels.
+// The page's interface to the history checker. Checks run in a worker or, where workers are unavailable, on the main
+// thread in slices too short to notice.
 
 import { isCoreError, phraseOf } from "../../core/errors.js";
 import { WorkerClient } from "../../lib/rpc.js";
@@ -13,20 +14,26 @@ import { historyWorkerModule, historyWorker } from "../../lib/workers.js";
  * @typedef {WorkerClient<Handlers>} Client
  */
 
-/** Well below what is needed for one picture of sixty in a second. */
+/** The length of a time slice on the main thread, well below one frame at 60 frames per second. */
 const SLICE_HERE_MS = 5;
 
 export class Checker {
   /** @type {Models | null} */
   models = null;
-  /** True if checks are made on the page itself. */
+  /** True if checks run on the main thread instead of in a worker. */
   isHere = false;
   /** @type {Promise<Client> | null} */
   #client = null;
-  /** Only the last check is heard. @type {{listener: Listener} | null} */
+  /**
+   * The latest check. Results of earlier checks are ignored.
+   * @type {{listener: Listener} | null}
+   */
   #check = null;
 
-  /** Checks a history; whatever was checked before is over. @param {Question} question @param {Listener} listener */
+  /**
+   * Starts checking a history, and abandons any earlier check.
+   * @param {Question} question @param {Listener} listener
+   */
   judge(question, listener) {
     this.#check = { listener };
     void this.#ask(async (client, hear) => hear({ kind: await client.ask("judge", question, hear) }));
@@ -40,25 +47,29 @@ export class Checker {
     });
   }
 
-  /** Ends what goes on. */
+  /** Stops the check that is running. */
   stop() {
     this.#whenOpen((client) => client.tell("stop"));
   }
 
-  /** Ends what goes on for good, and gives back its memory. */
+  /** Stops the check for good, and releases the checker's memory. */
   close() {
     this.#check = null;
     this.#disconnect();
   }
 
   #disconnect() {
-    // A check on the page itself would outlast its port.
+    // A check on the main thread would keep running after its message port is closed.
     this.stop();
     this.#whenOpen((client) => client.end());
     this.#client = null;
   }
 
-  /** A failure to open is reported by the request that waits for it. @param {(client: Client) => void} use */
+  /**
+   * Calls `use` once the checker has started. A failure to start is ignored here, because the request that waits for
+   * the checker reports it.
+   * @param {(client: Client) => void} use
+   */
   #whenOpen(use) {
     this.#client?.then(use, () => {});
   }
@@ -73,7 +84,7 @@ export class Checker {
     } catch (error) {
       if (check !== this.#check) return;
       if (isCoreError(error)) return hear({ kind: "wrong", message: phraseOf(error), line: error.line ?? null });
-      // After a panic nothing there can be trusted, so the next question gets a new worker.
+      // After a panic the worker's state cannot be trusted, so the next request gets a new worker.
       this.#disconnect();
       hear({ kind: "failed", message: phraseOf(error) });
     }

@@ -14,7 +14,7 @@ import { guard } from "../../ui/html.js";
 const SVG = "http://www.w3.org/2000/svg";
 /** In px. A narrower cycle keeps the columns that its style sheet gives it. */
 const RING_FROM = 700;
-/** The height of a ring in px: what any has, what each card adds, and the most. */
+/** The height of a ring in pixels: the base height, the increment per card, and the maximum. */
 const HEIGHT = { least: 200, card: 70, most: 620 };
 
 /** @param {import("../../run/app.js").App} app @param {import("./checker.js").Cycle} cycle */
@@ -29,19 +29,22 @@ export const drawCycle = (app, cycle) =>
     return drawn;
   });
 
-/** Bends a cycle anew whenever its space changes. @param {HTMLElement} cycle */
+/**
+ * Lays a cycle out again, as a ring if it fits, whenever the space available to it changes.
+ * @param {HTMLElement} cycle
+ */
 function keepBent(cycle) {
   let former = "";
   const update = () => {
     if (!cycle.isConnected) return observer.disconnect();
-    // A narrow page scrolls as a whole, and the middle is as high as what it holds.
+    // A narrow page scrolls as a whole and its middle pane grows with its content, so that pane sets no height limit.
     const middle = isNarrow() ? null : cycle.closest(".history-middle");
     if (middle) observer.observe(middle);
     const space = { w: cycle.clientWidth, h: Math.min(HEIGHT.most, middle ? middle.clientHeight - 16 : Infinity) };
     if (former !== (former = `${space.w} ${space.h}`)) bend(cycle, space);
     cycle.classList.remove("unmeasured");
   };
-  // To change a size while sizes are reported is an error, so it waits for the next frame.
+  // Changing a size inside a `ResizeObserver` callback is an error, so the update waits for the next frame.
   const observer = new ResizeObserver(() => requestAnimationFrame(update));
   observer.observe(cycle);
   cycle.classList.add("unmeasured");
@@ -55,7 +58,7 @@ function bend(cycle, space) {
     h: part?.offsetHeight ?? 0,
   });
   const [cards, arrows, [name]] = [all(".card"), all(".arrow"), all(".name")];
-  // The arrow that leaves a fold may have no words.
+  // An arrow that leaves a collapsed part of the cycle may have no sign and no label.
   const [signs, labels] = [".sign", "p"].map((selector) =>
     arrows.map((arrow) => /** @type {HTMLElement | null} */ (arrow.querySelector(selector)) ?? undefined),
   );

@@ -34,7 +34,11 @@ export class FileCheck {
   drawn = null;
   /** @type {{[name: string]: string}} */
   options = {};
-  /** The options that apply; they outlast a wrong value, so that it can be corrected. @type {string[]} */
+  /**
+   * The names of the options that apply to this history. They are kept after an invalid value, so that the user can
+   * correct it.
+   * @type {string[]}
+   */
   offered = [];
   /** The first rows, if the format has names to map. @type {import("./checker.js").Preview | null} */
   preview = null;
@@ -42,7 +46,7 @@ export class FileCheck {
   columns = new Map();
   /** The meaning that the user has chosen for a word. @type {Map<string, string>} */
   words = new Map();
-  /** The user's text for no value. */
+  /** The text that stands for a missing value (nil) in the file, as entered by the user. */
   nil = "";
   #wanted = "";
 

@@ -14,7 +14,7 @@ import { capital, nameOf, partsOf } from "./verdicts.js";
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("./file-check.js").FileCheck} FileCheck */
 
-/** The most culprits that are listed. */
+/** The maximum number of conflicting operations that are listed. */
 const LISTED_MAX = 12;
 
 /**
@@ -24,7 +24,7 @@ const LISTED_MAX = 12;
 export function fileEvidence(app, check, model, inTime) {
   const verdict = check.verdicts.get(model);
   if (verdict?.cycle) {
-    // An excerpt has garbage reads beside its cycle.
+    // The reason may name more than the cycle: an excerpt of a history also has garbage reads.
     const isOnlyReason = inEnglish(verdict.why).startsWith(`${inEnglish(verdict.anomaly?.name ?? "")}:`);
     return [drawCycle(app, verdict.cycle), !isOnlyReason && quiet(capital(reasonWords(app, verdict.why)))];
   }

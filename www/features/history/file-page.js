@@ -1,4 +1,4 @@
-// A recorded history takes the page below the header. The run waits behind it.
+// Shows a recorded history on the whole page below the header. The open run stays loaded behind it.
 
 import { h } from "../../lib/dom.js";
 import { oncePerFrame } from "../../lib/throttle.js";
@@ -19,7 +19,8 @@ export class FilePage {
   constructor(app) {
     this.app = app;
     this.#behind.after(this.#root);
-    // Whatever the user asks of the run brings it back; the first run may only now be opening.
+    // Opening any run closes the history's page. This listens for `closing`, because the first run may only now be
+    // opening.
     app.on("closing", () => this.close());
     app.on("panel-request", ({ id }) => id && this.close());
     document.getElementById("header")?.addEventListener("click", () => app.run.playground || this.close());

@@ -18,7 +18,10 @@ import { capital } from "./verdicts.js";
 
 /** @typedef {"evidence" | "time" | "lines" | "columns"} Pane what the middle of the page shows */
 
-/** An error quotes input and the names of fields. @param {string} template @param {number} hole */
+/**
+ * Returns true if a placeholder of an error's template is in quotes, as input and field names are.
+ * @param {string} template @param {number} hole
+ */
 const isQuoted = (template, hole) => new RegExp(`[“\`]\\{${hole}\\}`).test(template);
 
 export class FileView {
@@ -28,7 +31,10 @@ export class FileView {
   #pane = "evidence";
   /** @type {{of: unknown, language: string, drawing: ReturnType<typeof drawPicture>} | null} */
   #inTime = null;
-  /** What the middle showed last; it is scrolled only when that changes. @type {unknown[]} */
+  /**
+   * What the middle pane showed last. The pane is scrolled only when that changes.
+   * @type {unknown[]}
+   */
   #shown = [];
 
   /**
@@ -72,7 +78,7 @@ export class FileView {
     return usual ?? all.ids[0] ?? "";
   }
 
-  /** A file that needs a mapping has no evidence, and shows its columns instead. */
+  /** The pane to show. A file whose columns must be mapped first has no evidence, so its columns are shown instead. */
   get #shownPane() {
     const { state, preview } = this.check;
     return this.#pane === "evidence" && state === "wrong" && preview?.isNeeded ? "columns" : this.#pane;
@@ -89,13 +95,13 @@ export class FileView {
     this.#middleElement.scrollIntoView({ block: "nearest" });
   }
 
-  /** Scrolls the middle to what is wrong. */
+  /** Scrolls the middle pane to the violation or error. */
   #bringIntoSight() {
     const middle = this.#middleElement;
     const mark = this.check.state !== "wrong" && middle.querySelector("mark");
     middle.scrollTop = mark ? mark.offsetTop - middle.clientHeight / 4 : 0;
     this.#inTime?.drawing.begin();
-    // The last of the culprits is the one that shows the violation.
+    // The last of the conflicting operations is the one that reveals the violation.
     const few = middle.querySelector(".few");
     few?.scrollTo({ left: few.scrollWidth });
   }

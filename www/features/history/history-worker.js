@@ -1,10 +1,10 @@
-// Checks histories beside the page: an entry point of its own, with a core of its own. Where workers
-// cannot be had the page imports it and has the same done in short slices.
+// The worker that checks histories off the main thread, with its own instance of the core. Where workers are
+// unavailable, the page imports this module and runs the same code in short time slices.
 
 import { serve } from "../../lib/rpc.js";
 import { Checks } from "./checker.js";
 
-/** The length of a slice here, where only a stop has to be answered. */
+/** The length of a time slice in the worker, which only needs to stay responsive to a request to stop. */
 const SLICE_MS = 40;
 
 /** @param {number} sliceMs @param {MessagePort} [port] */

@@ -70,7 +70,7 @@ class ConsistencyPanel {
     overlay.verdict = record.verdict(this.#selected);
     if (overlay.verdict && overlay.chosen >= overlay.verdict.orders.length) overlay.chosen = 0;
     render(this.#view(), this.host);
-    // Each change renders the panel again, so an unconditional one would never end.
+    // `app.changed()` renders this panel again, so calling it unconditionally would loop forever.
     if (overlay.verdict === this.#marked) return;
     this.#marked = overlay.verdict;
     this.app.changed();

@@ -1,4 +1,5 @@
-// The ladder of models: those that are violated, those that hold, and the undecided. Each is a button for its evidence.
+// The list of consistency models, grouped into violated, satisfied and undecided. Each is a button that shows its
+// evidence.
 
 import { icon } from "../../ui/components.js";
 import { html, repeat } from "../../ui/html.js";
@@ -20,7 +21,8 @@ const GROUPS = /** @type {const} */ ([
  * @param {(id: string) => void} choose
  */
 export function ladder(app, verdicts, selected, choose) {
-  // Each level has two stronger variants; these stand here only where the verdict turns.
+  // Each isolation level has two stronger variants. These are listed only at the boundary between the levels that hold
+  // and those that are violated.
   const { strongest, weakest, broken } = verdicts;
   const isShown = (/** @type {string} */ id) =>
     !partsOf(id).order || [...strongest, ...weakest, broken, verdicts.ids[0]].includes(id);

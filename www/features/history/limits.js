@@ -22,7 +22,7 @@ export const limits = {
     remember("judge-steps", String(steps));
   },
 
-  /** As the checker takes them. */
+  /** The limits in the form that the checker expects. */
   get asked() {
     return { steps: this.steps, memoryBytes: this.memoryMb * 2 ** 20 };
   },

@@ -2,9 +2,9 @@
 
 import { html } from "../../ui/html.js";
 
-/** A file of at most so many lines is shown whole; of a longer one, no more than twice that. */
+/** A file of at most this many lines is shown whole. Of a longer file, at most twice this many lines are shown. */
 const WHOLE_MAX = 400;
-/** The lines shown before a marked one, and after it, where its result is. */
+/** The number of lines shown before a marked line, and after it, where the operation's result is. */
 const [BEFORE, AFTER] = [2, 20];
 const LINE_MAX = 600;
 

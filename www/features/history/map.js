@@ -57,7 +57,7 @@ export function mapOf(app, record, models, selected, choose) {
   const positionOf = (/** @type {string} */ id) => POSITIONS[id] ?? [2, 0];
   const arrows = models.implications.map(([from, to]) => {
     const [[x1, y1], [x2, y2]] = [positionOf(from), positionOf(to)];
-    // In hundredths of a column and of a row; a button is 73 of them high.
+    // Coordinates are in hundredths of a column and of a row. A button is 73 hundredths of a row high.
     return svg`
       <path d="M${x1 * 100 + 50} ${y1 * 100 + 73}L${x2 * 100 + 50} ${y2 * 100}"
         class=${[from, to].every((id) => stateOf(record, id) === "holds") && "lit"} vector-effect="non-scaling-stroke" />`;

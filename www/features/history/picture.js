@@ -7,7 +7,7 @@ import { h } from "../../lib/dom.js";
 /** @typedef {import("./checker.js").Bar} Bar */
 /** @typedef {import("./checker.js").Picture} Picture */
 
-/** So many operations appear in a frame: laying out thousands at once would hold up the page. */
+/** The number of operations added per animation frame. Laying out thousands at once would block the page. */
 const PORTION = 300;
 
 /**

@@ -12,7 +12,10 @@ import { limits } from "./limits.js";
 /** @typedef {import("./checker.js").Standing} Standing */
 /** @typedef {import("./checker.js").Verdict} Verdict */
 
-/** A check that is overtaken by its run goes on for so long, so that some come to an end. */
+/**
+ * How long a check may continue after its history has grown, in milliseconds. Restarting at once would let no check
+ * finish during playback.
+ */
 const OVERTAKEN_MS = 700;
 /** While a run plays its history is read this often at most. */
 const READ_EVERY_MS = 300;
@@ -22,7 +25,8 @@ const KNOWN_MAX = 40;
 /** @typedef {{text: string, facts: Facts | null, verdicts: Map<string, Verdict>, ranking: Ranking | null, isWhole: boolean}} Known */
 
 /**
- * The verdict with the places that operations have in the run.
+ * Converts a verdict's operation indexes to those of the run, by discounting the `before` operations that precede the
+ * run in its history.
  * @param {Verdict} verdict @param {number} before
  * @returns {Verdict}
  */
@@ -46,7 +50,10 @@ export class Record {
   checker = new Checker();
   /** The shown history. @type {Known | null} */
   shown = null;
-  /** Its verdicts of before, for models that have none yet. @type {Map<string, Verdict>} */
+  /**
+   * The verdicts on the previous history, shown for models that have no verdict on the current one yet.
+   * @type {Map<string, Verdict>}
+   */
   former = new Map();
   /** @type {Standing | null} */
   standing = null;
@@ -59,7 +66,10 @@ export class Record {
   #formerRanking = null;
   /** @type {Map<string, Known>} */
   #known = new Map();
-  /** The newest history while an older one is checked. @type {string | null} */
+  /**
+   * The newest history, which waits while an older one is being checked.
+   * @type {string | null}
+   */
   #next = null;
   #beganAt = 0;
   #readAt = 0;
@@ -72,7 +82,7 @@ export class Record {
     this.changed = changed;
   }
 
-  /** Follows the run. */
+  /** Reads the run's current history, and checks it if it has changed. */
   async follow() {
     if (this.#isReading || !this.app.run.playground) return;
     const wait = this.app.playback.playing ? this.#readAt + READ_EVERY_MS - performance.now() : 0;
@@ -99,7 +109,7 @@ export class Record {
     }
   }
 
-  /** Forgets what the run before left. */
+  /** Forgets the history and verdicts of the previous run. */
   reset() {
     this.former = new Map();
     this.shown = this.standing = this.#formerRanking = null;
@@ -153,7 +163,7 @@ export class Record {
   #begin(text) {
     /** @type {Known} */
     const known = { text, facts: null, verdicts: new Map(), ranking: null, isWhole: false };
-    // Operations that were open before the run come first in its history and are none of its own.
+    // Operations that were pending before the run began come first in its history, but are not the run's own.
     const before = text.match(/^\{"client":"before the run"/gm)?.length ?? 0;
     this.#show(known);
     this.state = "running";
@@ -208,12 +218,20 @@ export class Record {
     return this.state === "running" && former && !isNews ? former : present;
   }
 
-  /** The status of a model; of a history that has just grown also what was known before. @param {string} model */
+  /**
+   * Returns the verdict on a model. While a history that has just grown is being checked, this falls back to the
+   * previous verdict.
+   * @param {string} model
+   */
   verdict(model) {
     return this.shown?.verdicts.get(model) ?? (this.state === "running" ? this.former.get(model) : undefined) ?? null;
   }
 
-  /** True if a verdict is one of before. @param {string} model */
+  /**
+   * Returns true if a model has no verdict on the current history yet, so that any verdict shown is from the previous
+   * one.
+   * @param {string} model
+   */
   isFormer(model) {
     return !this.shown?.verdicts.has(model);
   }

@@ -13,7 +13,7 @@ export function reportOf(root, title) {
     try {
       return [...sheet.cssRules].map(textOf);
     } catch {
-      // A sheet of a browser's extension.
+      // The rules of a style sheet that a browser extension added cannot be read.
       return [];
     }
   });

@@ -6,7 +6,7 @@ import { reasonWords } from "../../i18n/reasons.js";
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("./checker.js").Verdict} Verdict */
 
-/** A longer reason is left to the evidence. */
+/** The maximum length of a reason in the summary sentence. A longer one is shown only with the evidence. */
 const REASON_MAX = 110;
 /** The most models that a sentence lists. */
 const LISTED_MAX = 2;
@@ -53,7 +53,10 @@ export class Verdicts {
   }
 }
 
-/** That a model is violated, without a full stop. @param {App} app @param {string} id */
+/**
+ * Returns the statement that a model is violated, without a full stop.
+ * @param {App} app @param {string} id
+ */
 export const violatedWords = (app, id) =>
   capital(lookUp(app.language, `history.not.${id}`) ?? app.t("history.violated", { name: nameOf(app, id) }));
 
@@ -71,7 +74,11 @@ export function because(app, claim, verdict) {
 /** @param {string} text */
 export const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** The level without the order that it also keeps, and that order. @param {string} id */
+/**
+ * Splits an isolation level's id into its base level and the order that it also preserves (`strong` or
+ * `strong-session`), if any.
+ * @param {string} id
+ */
 export function partsOf(id) {
   const [, order = "", base = id] = id === "strong-eventual" ? [] : (id.match(/^(strong-session|strong)-(.*)/) ?? []);
   return { order, base };

@@ -1,4 +1,4 @@
-// Adds the words of this feature, once, for its panel and its page.
+// Registers the translated texts of the history checker, once for both its panel and its page.
 
 import { addWords } from "../../i18n/i18n.js";
 import english from "../../locale/en.history.js";

@@ -53,7 +53,7 @@ function change(app, former, value) {
   if (items.length < 2 || old.length !== items.length) return replaced(former, value);
   const changes = items.map((item, index) => {
     if (item === old[index]) return unbroken(item);
-    // "n2 3": the name stays, the number changes.
+    // In an item such as "n2 3", show the name once and mark only the number as changed.
     const name = item.slice(0, item.lastIndexOf(" ") + 1);
     if (!old[index].startsWith(name)) return replaced(old[index], item);
     return [name.replace(" ", "\u00a0"), replaced(old[index].slice(name.length), item.slice(name.length))];

@@ -66,7 +66,7 @@ export function clientView(app, form, update) {
     },
   ];
   const request = () => {
-    // A submission while the client waits is answered with the same reason.
+    // While the client waits for a response, show the reason with which the core would refuse another request.
     const reason = state.open && app.run.refusal({ ...form.action(), operation: state.open.text });
     return html`
       <form class="invoke" @change=${update} @submit=${onSubmit(() => app.run.act(form.action()) && form.markSent())}>

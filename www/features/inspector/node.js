@@ -67,7 +67,8 @@ export function nodeView(app, node) {
 }
 
 /**
- * The exact values, where the words for them differ: the source and `expect` use those.
+ * Shows a node's raw field values where the displayed wording differs from them, because source code and `expect` use
+ * the raw values.
  * @param {App} app @param {number} node @param {import("../../../crates/web/types/types.js").NodeView} worded
  */
 function sourceValues(app, node, worded) {
@@ -125,7 +126,7 @@ function commands(app, node) {
         ${button(plain(name, descriptor), send, { title: text, reason: reasons[command] })}${takesNode(app.run, command) && keyed(node, target)}
       </span>`;
   });
-  // They fold away while none is possible.
+  // The commands are collapsed while none of them is possible.
   const title = app.t("inspector.commands");
   return details(title, buttonGroup(title, rows), { look: "commands", open: reasons.some((reason) => !reason) });
 }

@@ -65,7 +65,7 @@ async function accept(page, wanted, file) {
 /** @param {Page} page @param {File} file @param {unknown} error */
 async function refusal(page, file, error) {
   if (!isCoreError(error)) return page.t("module.refused", { file: file.name, why: whyOf(page, error) });
-  // The open run may be of another protocol, whose table lacks these messages.
+  // The open run may use another protocol, whose translations lack these error messages.
   /** @type {Pick<Page, "translator">} */
   const own = { translator: null };
   const table = await termTable().catch(() => null);

@@ -85,7 +85,10 @@ function whatHappened(app, violation) {
     </dd>`;
 }
 
-/** The rule that was off, or else the formulas that fail. @param {App} app @param {Violation} violation */
+/**
+ * Shows the cause of a violation: the rule that was off, or else the formulas that fail.
+ * @param {App} app @param {Violation} violation
+ */
 function cause(app, { rule, prevention, formulas }) {
   if (rule)
     return html`

@@ -118,7 +118,11 @@ class RulesPanel {
       </details>`;
   }
 
-  /** A section unfolds only after a change, and only the user folds it. @param {unknown} isWanted @param {Rule[]} rules */
+  /**
+   * Returns the binding for a section's `open` property. A section expands by itself only after a change, and only the
+   * user collapses it.
+   * @param {unknown} isWanted @param {Rule[]} rules
+   */
   #unfold(isWanted, rules) {
     const { isNew, off } = this.#last;
     return isNew && (isWanted || rules.some(({ id }) => off.includes(id))) ? live(true) : noChange;

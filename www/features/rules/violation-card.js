@@ -20,7 +20,10 @@ const CLOSED_PANELS = ["inspector", "settings", "scenario"];
 export class ViolationCard {
   /** The step at which the card was dismissed. */
   #dismissed = "";
-  /** What is shown. Showing a card also sets the headline and closes panels, so it is done once. */
+  /**
+   * A key for the card that is shown. Showing a card also sets the headline and closes panels, so each card is shown
+   * only once.
+   */
   #shown = "";
   /** @type {Replay | null} */
   #replay = null;

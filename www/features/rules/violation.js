@@ -19,7 +19,11 @@ import { rulesOff } from "../../run/rules-off.js";
  *   prevention: Prevention | undefined, formulas: Formula[]}} Violation `formulas` are those that fail, if no rule was off
  */
 
-/** True if the nodes are a module: the protocol is followed by a name, and has no source code. @param {App} app */
+/**
+ * Returns true if the run's nodes are a user's module: the scenario's `protocol` line has a further name, and the run
+ * has no source code.
+ * @param {App} app
+ */
 export const runsModule = ({ run }) => /^protocol \w+ [\w-]/m.test(run.recoveryText) && !run.hasSource;
 
 /** The violated ones come first. @param {App} app @returns {Invariant[]} */
@@ -33,7 +37,8 @@ export function invariantsOf({ run: { descriptor, frame } }) {
 }
 
 /**
- * The violation by the last action. Of several, the protocol lists its main invariant first, which Why explains too.
+ * Returns the violation caused by the last action. If there are several, it is the first in the protocol's list, which
+ * is the main invariant and the one that "Why did it break?" explains.
  * @param {App} app
  * @returns {Violation}
  */

@@ -25,7 +25,7 @@ export const nameOf = ({ id }) => id.slice(id.indexOf("/") + 1);
 export const pageEntries = ({ pages }) => pages.map((page) => ({ ...page, kind: "page", id: `page/${page.id}` }));
 
 /**
- * All that the search finds.
+ * Returns all entries that the gallery's search can find.
  * @param {Terms} table
  * @param {Entry[]} runs
  * @param {Entry[] | null} pages of pkg/search.json; null where links to other pages lead nowhere
@@ -46,7 +46,7 @@ export function searchedEntries(table, runs, pages) {
 }
 
 /**
- * The runs keep their order. A subject's lessons follow its first run.
+ * Returns the entries for runs and lessons. The runs keep their order, and a subject's lessons follow its first run.
  * @param {import("../../core/types.js").ScenarioEntry[]} scenarios
  * @param {LessonEntry[]} lessons
  * @returns {Entry[]}

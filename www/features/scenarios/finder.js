@@ -25,11 +25,20 @@ const PAGES = ["answer", "comparison", "page", "manual"];
 const SHOWN_MAX = { answers: 3, subjects: 3, runs: 40 };
 /** The share of a query's weight that a run or another page must account for. */
 const COVERAGE_MIN = 0.6;
-/** An answer must account for this many words, within these shares: a long question has many words beside its point. */
+/**
+ * How much of a query an answer page must match: the weight of `words` words, but between the fractions `least` and
+ * `most` of the query. A long question has many words that are beside its point.
+ */
 const ANSWER_COVERAGE = { words: 1.5, least: 0.2, most: 0.42 };
-/** Below this share, answers are only the nearest ones. */
+/**
+ * The fraction of a query that an answer must match to count as a real match. Below it, answers are presented only as
+ * the nearest ones.
+ */
 const COVERAGE_FIRM = 0.5;
-/** A query with this many further words is not refused for naming an uncovered topic, if a page has this share of it. */
+/**
+ * A query that names an uncovered topic is still answered if it has at least `words` other words, and a page matches
+ * the fraction `coverage` of them.
+ */
 const MENTION = { words: 5, coverage: 0.55 };
 /** A word of up to this length, such as “cdc”, may be an abbreviation, and is completed only to a subject's name. */
 const ABBREVIATION_LETTERS = 3;
@@ -37,7 +46,7 @@ const ABBREVIATION_LETTERS = 3;
 const SCORE_SHARE_MIN = 0.35;
 /** @type {Partial<Record<Entry["kind"], number>>} */
 const KIND_BOOSTS = { lesson: 0.8, manual: 0.8 };
-/** Among equal hits, the catalogue's order decides. */
+/** A tiny score bonus by position in the catalogue, so that the catalogue's order breaks ties. */
 const BOOST_PER_PLACE = 0.0005;
 /** A query is cut to this length, which is above that of any question. */
 const QUERY_CHARS_MAX = 1000;
@@ -64,7 +73,8 @@ export function finder(entries, table) {
     const topics = [...new Set(query.match(UNCOVERED))];
     const tokens = readQuery(query.slice(0, QUERY_CHARS_MAX).replaceAll(UNCOVERED, " "));
     const hits = [...pageIndex.search(tokens), ...runIndex.search(tokens)];
-    // “Saga or 2PC?” still gets the half that is covered, and so does a long question that only mentions a topic.
+    // A query that names an uncovered topic is still answered if it also names a covered subject, as “Saga or 2PC?”
+    // does, or if it is a long question that only mentions the topic.
     const isSubject = (/** @type {Token} */ token) =>
       named.get(keyOf([token]))?.some((id) => id.startsWith("subject/")) && !PRODUCTS.test(token.text);
     const isMention = wordCount(tokens) >= MENTION.words && hits[0]?.coverage >= MENTION.coverage;
@@ -104,8 +114,9 @@ function answerCoverage(tokens) {
 }
 
 /**
- * Splits a query. An unknown word in camel case, such as “ReadRepair”, is split too. Any other becomes the word of a
- * title that it is the beginning or a misspelling of, or else two words that were run together, as in “dataloss”.
+ * Returns a function that splits a query into tokens. An unknown word in camel case, such as “ReadRepair”, is split
+ * into its words. Any other unknown word is replaced by the word of a title that it begins or misspells, or else split
+ * into two words that were run together, as in “dataloss”.
  * @param {Entry[]} entries
  * @param {(term: string) => boolean} isKnown
  */
@@ -139,7 +150,10 @@ export function inOrder({ answers, subjects, runs, best }) {
   return best && answers.includes(best) ? [...answers, ...subjects, ...runs] : [...subjects, ...runs, ...answers];
 }
 
-/** Equal for texts that differ only in stop words and endings. @param {Token[]} tokens */
+/**
+ * Returns a key for a list of tokens, which is equal for texts that differ only in stop words and word endings.
+ * @param {Token[]} tokens
+ */
 const keyOf = (tokens) => tokens.flatMap(({ terms }) => terms).join(" ");
 
 /** @param {import("../../core/types.js").Words | undefined} words */
@@ -177,7 +191,8 @@ function documentOf(entry, place, table) {
 }
 
 /**
- * The ids that a whole query stands for: a title, a phrasing, a subject's name or a term. They come first.
+ * Maps whole queries (a title, a phrasing of a question, a subject's name or a term) to the ids of the entries that
+ * they name. Those entries are listed first.
  * @param {Entry[]} entries
  * @param {Terms} table
  */

@@ -14,7 +14,11 @@ import { addressOf, row, subjectTile, thumbnail, tile } from "./gallery-rows.js"
 /** Saved runs beyond this number are folded away. */
 const SAVED_SHOWN = 3;
 
-/** The single HTML file has other pages only if it knows a site. @param {Gallery} gallery */
+/**
+ * Renders the gallery's first view. Questions link to other pages, so the single-file build shows them only if it knows
+ * the site's address.
+ * @param {Gallery} gallery
+ */
 export const overview = (gallery) => [savedRuns(gallery), SITE && questions(gallery), subjects(gallery)];
 
 /** @param {Gallery} gallery */

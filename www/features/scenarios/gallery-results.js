@@ -7,7 +7,7 @@ import { addressOf, opener, subjectTile } from "./gallery-rows.js";
 
 /** @import { Entry } from "./catalogue.js" @import { Results } from "./finder.js" @import { Gallery } from "./gallery.js" */
 
-/** Further runs are folded away. */
+/** The number of runs that are shown at first. Further runs are collapsed. */
 const RUNS_SHOWN = 4;
 const UNKNOWN_SHOWN = 4;
 

@@ -1,4 +1,5 @@
-// The gallery, the way into everything. This file has its dialog, its state and its keys; each view has a file.
+// The gallery, from which all runs, lessons and pages can be opened. This file has its dialog, its state and its
+// keyboard handling; each view has its own file.
 
 import { isCoreError, withRetry } from "../../core/errors.js";
 import { keptJson, scenarioList, thumbnailTable, topicList } from "../../core/json-files.js";
@@ -48,14 +49,14 @@ export async function openGallery(app, onError, options) {
   closePopover();
   const fail = (/** @type {unknown} */ error) => app.fail(withRetry(error, () => openGallery(app, onError, options)));
   const runs = Promise.all([scenarioList(), lessonList()]).then((lists) => runEntries(...lists));
-  // The tiles are shown without these long lists. Their failure is reported below.
+  // The tiles are shown without waiting for these long lists. A failure to load them is reported below.
   runs.catch(() => {});
   thumbnailTable().catch(() => {});
   const fetched = await Promise.all([termTable(), topicList(), options.atSubject && runs]).catch(fail);
   if (!fetched) return;
   const isReturn = viewsOfEntry()[0] === GALLERY;
   const subjectOfEntry = isReturn ? viewsOfEntry()[1] : null;
-  // Without this, the run would play for a moment between two galleries.
+  // Hold playback first, or the run would play for a moment between closing one gallery and opening the next.
   const resume = app.playback.hold();
   openOne?.close();
   const gallery = (openOne = new Gallery(app, onError, options, { table: fetched[0], topics: fetched[1], runs }));
@@ -110,7 +111,10 @@ export class Gallery {
     this.#focus(matchMedia("(pointer: coarse)").matches ? "header .square" : "input");
   }
 
-  /** Does not wait for the event `close`, which comes later, when another run may be open. */
+  /**
+   * Closes the gallery and cleans up at once. The dialog's `close` event comes later, when another run may already be
+   * open.
+   */
   close = () => {
     this.#resume();
     this.#leaveSubject();
@@ -175,7 +179,7 @@ export class Gallery {
     /** @type {HTMLElement | null} */ (this.dialog.querySelector(selector))?.focus();
   }
 
-  /** Fetches the search, and builds its index. After a failure, the next letter tries again. */
+  /** Loads the search code and builds its index. After a failure, the next keystroke tries again. */
   #loadFinder() {
     return (this.#finderLoading ??= Promise.all([import("./finder.js"), searchList(), this.#comingRuns]).then(
       ([{ finder }, pages, runs]) => {

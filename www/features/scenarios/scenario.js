@@ -60,7 +60,10 @@ class ScenarioPanel {
     this.#show();
   }
 
-  /** Takes the open run's text, unless the user has changed the former: a built-in scenario's as its author wrote it. */
+  /**
+   * Loads the newly opened run's text into the editor, unless the user has edited the previous text. A built-in
+   * scenario is shown as its author wrote it.
+   */
   #onOpen() {
     if (this.#isApplying) return;
     const { run, savedRuns } = this.app;
@@ -92,7 +95,7 @@ class ScenarioPanel {
     this.#show();
   }
 
-  /** Takes the run as it is now. Undo brings back what the user had typed. */
+  /** Replaces the editor's text with the current run's. Undo brings back what the user had typed. */
   #load() {
     const wasChanged = this.#isChanged;
     this.#reset(this.app.run.playground.text(), wasChanged);

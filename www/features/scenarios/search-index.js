@@ -12,7 +12,7 @@ import { pairsOf, tokensOf } from "./tokens.js";
  */
 
 const BOOSTS = { title: 2.5, names: 2, said: 2, about: 1, text: 0.5 };
-/** A Chinese word has about two characters. */
+/** The size of each unit of a query, in words. A Chinese word has about two characters. */
 const SIZES = { word: 1, character: 0.5 };
 /**
  * The weight of an unknown unit, relative to a word that a single document has. An unknown word often names a topic that
@@ -26,7 +26,10 @@ const MENTION_SHARE = 0.5;
 /** The boost of two English words that follow each other in both query and document. */
 const PAIR_BOOST = 0.5;
 
-/** In words. @param {Unit[]} units */
+/**
+ * Returns the total size of some units of a query, in words.
+ * @param {Unit[]} units
+ */
 export const sizeOf = (units) => sum(units.map(({ kind }) => SIZES[kind]));
 
 /** @param {string} text @param {string} [field] */
@@ -88,7 +91,11 @@ export class SearchIndex {
   }
 }
 
-/** A Chinese character has the two pairs that it is part of. @param {Token} token @param {(term: string) => boolean} isKnown @returns {Unit[]} */
+/**
+ * Splits a token into the units by which coverage is measured: a word, or each character of Chinese text. A character's
+ * terms are the two character pairs that contain it.
+ * @param {Token} token @param {(term: string) => boolean} isKnown @returns {Unit[]}
+ */
 export function unitsOf({ text, terms, isChinese }, isKnown) {
   if (!isChinese) return [{ text, kind: "word", terms: terms.filter(isKnown) }];
   return text.split("").map((character, at) => ({

@@ -2,9 +2,12 @@
 
 import { SearchableMap } from "../../vendor/minisearch.js";
 
-/** Shorter words are too often abbreviations that differ in one letter, or begin another word by chance. */
+/**
+ * The minimum word length for each kind of guess. Shorter words are too often abbreviations that differ in one letter,
+ * or begin another word by chance.
+ */
 const LETTERS_MIN = { slip: 5, omission: 4, beginning: 3, half: 4, inflected: 7 };
-/** A slip is rarely among a word's first letters. */
+/** The number of leading letters that are assumed to be correct, because typos are rare there. */
 const RIGHT_LETTERS = 2;
 
 export class Spelling {
@@ -32,7 +35,11 @@ export class Spelling {
     return undefined;
   }
 
-  /** The word that was meant; a long one may have an ending that the known word lacks. @param {string} word */
+  /**
+   * Returns the known word that a misspelt one most likely stands for. A long word is also tried without its ending
+   * (-s, -ed or -ing).
+   * @param {string} word
+   */
   correction(word) {
     const bare = word.replace(/(s|ed|ing)$/, "");
     return this.#nearest(word) ?? (bare.length >= LETTERS_MIN.inflected ? this.#nearest(bare) : undefined);

@@ -13,13 +13,16 @@ const box = (x, y, width, height, fill) =>
 const line = (path, ink, width) =>
   `<path d="${path}" fill="none" stroke="var(--${ink})" stroke-width="${width}" stroke-linecap="round" stroke-linejoin="round"/>`;
 
-/** The signs of the tiles that are no subject, in the manner of the others. @type {Record<string, string>} */
+/**
+ * The pictures for the gallery tiles that are not subjects, drawn in the same style as the subjects' pictures.
+ * @type {Record<string, string>}
+ */
 const SIGNS = {
-  // Three rows of copies, which take a new value at once, only in part, and late.
+  // Three rows of replicas, which adopt a new value at once, only in part, and late.
   consistency: ["12222", "12121", "11112"]
     .flatMap((row, y) => [...row].map((value, x) => box(9 + x * 26, 7 + y * 20.5, 22, 15, `t${value}`)))
     .join(""),
-  // Steps, of which two are done.
+  // Three stair steps, of which two are ticked off.
   course:
     line("M40 53H72V44M72 35V17H104", "ink", 2) +
     ["t3", "t3", "t1"].map((fill, step) => box(10 + step * 46, 43 - step * 18, 32, 20, fill)).join("") +

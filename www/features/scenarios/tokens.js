@@ -25,7 +25,7 @@ export function tokensOf(text) {
     .toLowerCase()
     .replaceAll(NEGATION, "")
     .replaceAll(SYNONYM, (word) => SYNONYMS.get(word) ?? word)
-    // “Or” is a stop word.
+    // Join the name “OR-set” into one word, because “or” alone is a stop word.
     .replaceAll(/\bor[- ]set/g, "orset");
   return (plain.match(WORD) ?? []).flatMap((word) => {
     if (HAN.test(word)) return chineseTokens(word);

@@ -11,7 +11,10 @@ import { workloadChoices } from "../../run/workloads.js";
 /** @typedef {import("../../core/types.js").Playground} Playground */
 /** @typedef {{value: string, words: string, text?: string}} Choice */
 
-/** The networks on offer, in a scenario's words; the first is what is usual. @type {Record<string, string>} */
+/**
+ * The network presets of the form, in scenario syntax. The first is the default.
+ * @type {Record<string, string>}
+ */
 const NETWORKS = {
   usual: "delay 10..30",
   even: "delay 20..20",
@@ -19,7 +22,7 @@ const NETWORKS = {
   lossy: "delay 10..30 loss 5%",
   rough: "delay 10..300 loss 5% duplicate 5%",
 };
-/** Nothing arrives by itself. */
+/** The network choice for manual scheduling, in which no message arrives by itself. */
 const BY_HAND = "by-hand";
 
 /**
@@ -70,7 +73,10 @@ export class Draft {
     return inspect(app, text, (playground) => new Draft(app, full, playground));
   }
 
-  /** The meaning of these numbers: in short where every quorum is a majority of the nodes, else in the core's words. */
+  /**
+   * Explains the quorums for the draft's numbers: in one short sentence if every quorum is a majority of the nodes, and
+   * otherwise in the core's words.
+   */
   async meaning() {
     const formulas = await inspect(this.app, await this.text(), (playground) => playground.formulas());
     const sizes = new Set(formulas.flatMap(({ quorums }) => quorums.map(({ size }) => size)));
@@ -107,13 +113,13 @@ export class Draft {
     ];
   }
 
-  /** The scenario. */
+  /** Returns the text of the scenario that the draft describes. */
   text() {
     const { app, origin, nodes, clients, seed, network } = this;
     const name = app.t("new.name", { title: this.descriptor.title, count: nodes });
     const title = { [app.language === "zh" ? "title.zh" : "title"]: name };
     const [settings, rulesOff] = [Object.entries(this.settings), this.keepsOff ? this.rulesOff : []];
-    // An absent workload stays the template's, with its rests between requests.
+    // Leave out an unchanged workload, so that the template's own is kept, including its pauses between requests.
     const workload = origin.template && this.workload === this.defaultWorkload ? [] : this.workload;
     const fields = fieldsOf({ ...origin, ...title, nodes, clients, seed, network, workload, settings, rulesOff });
     return callCoreAsync(() => app.run.playground.newRun(fields));

@@ -44,7 +44,7 @@ function picture(app, quorums, index) {
   const found = quorumSets(quorums, nodes);
   const words = sharedWords(app, found, nameOf);
   const label = [...found.sets.map(({ name, members }) => `${name}: ${namesOf(members, nameOf)}`), words].join(". ");
-  // It can have the focus, because with it the sets show on the stage. The label says what is drawn.
+  // The figure is focusable, because focusing it marks the quorums on the stage. Its label describes what is drawn.
   return html`
     <figure class="quorums" tabindex="0" data-formula=${index} aria-label=${label}>
       ${quorumPicture(found, nodes, nameOf)}

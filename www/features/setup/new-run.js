@@ -106,7 +106,7 @@ export class NewRunDialog {
 
   async start() {
     const { app } = this;
-    // Until then the draft has the former protocol's numbers.
+    // Wait for a newly chosen protocol to load; until then the draft has the previous protocol's numbers.
     await this.#choosing;
     if (this.problem || !this.#element.open) return;
     app.playback.pause();

@@ -8,9 +8,12 @@ import { html, svg } from "../../ui/html.js";
 
 const WIDTH = 340;
 const ROW = 25;
-/** Names stand under the dots while each has this much room. */
+/** The minimum width per node, in pixels, at which names are shown under the dots. */
 const NAME_ROOM = 23;
-/** Closer than this, dots would run into each other: one bar stands for all. */
+/**
+ * The minimum width per node, in pixels, at which dots are drawn. Closer dots would merge, so one bar is drawn for all
+ * of them.
+ */
 const DOT_ROOM = 3;
 
 /**
@@ -68,7 +71,8 @@ function brackets({ name, size, members }, index, line, isAbove, pitch) {
     .join("");
   const atRight = index % 2 === 1;
   const x = atRight ? (pieces[pieces.length - 1][1] + 1) * pitch - gap : pieces[0][0] * pitch + gap;
-  // A label at the right is wider than a small quorum, so it grows to the left, and the other way.
+  // A label may be wider than a small quorum, so one at the right end extends to the left, and one at the left end
+  // extends to the right.
   return svg`
     <path d=${path} class="bracket quorum-${index % 4}" />
     <text x=${x} y=${isAbove ? line - 6 : line + 15} text-anchor=${atRight ? "end" : "start"} class="quorum-name">

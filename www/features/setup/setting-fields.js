@@ -19,7 +19,7 @@ import { plain } from "../../core/names.js";
 
 /** A number with at most this many values gets step buttons. */
 const STEPS_MAX = 64;
-/** Random seeds are below this: short ones are easier to pass on. */
+/** The upper bound of randomly chosen seeds. Short seeds are easier to pass on. */
 const SEEDS = 10000;
 
 /** @param {StepWords} words @param {Field} field @param {number} low @param {number | null} high */
@@ -28,7 +28,7 @@ export function numberField(words, field, low, high) {
   const isInRange = (/** @type {number} */ number) => number >= low && number <= (high ?? Infinity);
   const step = (/** @type {number} */ by, /** @type {string} */ sign, /** @type {string} */ title) => {
     const onclick = () => {
-      // The field is ahead of `value` while changes are being applied.
+      // Read the input itself: while changes are being applied, it is more recent than `value`.
       const input = /** @type {HTMLInputElement} */ (document.getElementById(id));
       const next = Number(input.value) + by;
       if (isInRange(next)) commit((input.value = String(next)));

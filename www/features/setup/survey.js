@@ -68,7 +68,7 @@ export function createSurvey(app, show) {
     /** @type {Measurement["facts"]} */
     const present = measurements.length > 0 ? factsOf(app, app.run.playground.searchStart()) : {};
     const source = app.savedRuns.drafts.protocol ?? app.run.playground.program();
-    // No label could tell two versions of a source apart.
+    // Drop measurements of another version of this source, because no label could tell the two apart.
     const shown = measurements.filter((one) => one.facts.protocol !== present.protocol || one.source === source);
     const series = shown.map((one) => ({ label: labelOf(one, [...shown, { facts: present }]), ...one.survey }));
     const advice = series.length > 0 && app.t("survey.again");

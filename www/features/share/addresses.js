@@ -33,7 +33,8 @@ export function addressesOf(app, isWhole, onShorter) {
     fragment && `${pageAddress()}${shown && `?${shown}`}#${fragment}`;
   // An unchanged built-in scenario has a short name, which stands for the whole run.
   const id = run.isModified || !isWhole ? null : run.scenarioId;
-  // A copy of the page may have other scenarios than the site that its links lead to.
+  // Use the short name only on the site itself: a copy of the page may have other scenarios than the site that its
+  // links lead to.
   const isNamed = id !== null && SITE?.origin === location.origin;
   const short = isNamed ? link : shortLink(link, onShorter);
   const { index } = run.frame.cursor;

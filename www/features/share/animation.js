@@ -35,16 +35,22 @@ import {
 
 /** A longer or larger run is cut to the steps around the present one. */
 export const ANIMATION_LIMITS = Object.freeze({ steps: 200, bytes: 500_000 });
-/** Nobody can pause an image, so reading takes longer than on the page. */
+/**
+ * The time allowed for reading a caption. It is longer than on the page, because an animated image cannot be paused.
+ */
 const READING_MS = { start: 1200, perLetter: 50, perChineseCharacter: 160, max: 20_000 };
 const UNREAD_STEP_MS = 60;
-/** A long run moves faster, to come nearer to this time without its captions. */
+/**
+ * A long run is sped up, by at most `speedMax`, to bring its duration without the pauses for captions closer to
+ * `totalMs`.
+ */
 const MOTION = { totalMs: 30_000, speedMax: 2 };
 const CAPTION_LINES = { max: 8, atGivenHeight: 3 };
 const POSITION_HEIGHT = 16;
 
 /**
- * Moves the cursor. The present step is the picture for viewers that do not animate.
+ * Returns the run as an animated SVG, moving the playground's cursor in the process. Viewers that do not animate show
+ * the current step.
  * @param {Playground} playground after `preparePictures`
  * @param {Style & {onProgress?: (fraction: number) => void}} style
  * @param {import("../../lib/theme.js").Colours} colours
@@ -116,7 +122,10 @@ function figureHeight(playground, style, steps, head) {
 /** @param {Group} group */
 const isMessage = ({ role }) => role === "message";
 
-/** A caption may be false after its own step, so it then turns grey. @param {Step["caption"]} caption @param {Style} style */
+/**
+ * Lays out a caption. It may no longer be true after its own step, so it then turns grey.
+ * @param {Step["caption"]} caption @param {Style} style
+ */
 function captionBlock({ text, isBad }, style, isPast = false) {
   const linesMax = style.height === undefined ? CAPTION_LINES.max : CAPTION_LINES.atGivenHeight;
   const colour = isBad ? "bad" : "ink";
@@ -130,7 +139,11 @@ function timeToRead(text) {
   return Math.min(max, start + perLetter * (text.length - chinese) + perChineseCharacter * chinese);
 }
 
-/** A route is solid up to its message. Dotted all the way, it need not change as the message moves. @param {Group} group @returns {Group} */
+/**
+ * Makes a message's route dotted along its whole length. On the page it is solid up to the message, but this way it
+ * need not change as the message moves.
+ * @param {Group} group @returns {Group}
+ */
 function withWholeRoute(group) {
   const [behind, ahead] = group.shapes;
   if (group.role !== "route" || behind.type !== "path" || ahead?.type !== "path") return group;
@@ -170,7 +183,7 @@ function compose(steps, still, head, style) {
       durationMs: sample.durationMs / speed,
     });
     const passingMs = step.after.length > 0 ? 0 : UNREAD_STEP_MS;
-    // The second keyframe keeps the messages from gliding on during the first.
+    // The second keyframe, of zero length, keeps the messages from moving on during the first.
     const rest = [isHeld ? holdMs(step) : passingMs, 0].map((durationMs) => ({ groups, durationMs }));
     return [...step.before.map(inMotion), ...rest, ...(step === steps.at(-1) ? [] : step.after.map(inMotion))];
   });

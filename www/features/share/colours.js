@@ -1,5 +1,5 @@
-// The palette in one theme, as the style sheet has it: what is saved has the same colours whatever theme, and
-// whatever colours of their own, the person has who saves it.
+// Reads the palette of one theme from the style sheet, so that saved files have the same colours whatever theme or
+// custom colours the user has.
 
 /**
  * @param {string} sheet the rule of the style sheet with the palette, in which each colour is written for both themes
@@ -18,7 +18,7 @@ export function coloursIn(sheet, theme) {
  * @param {"light"|"dark"} theme
  */
 export function coloursOfPage(theme) {
-  // Where the sources are served, the palette is imported by another sheet.
+  // When the unbundled sources are served, the palette is in a style sheet that another one imports.
   const rules = [...document.styleSheets]
     .flatMap((sheet) => [...sheet.cssRules])
     .flatMap((rule) => (rule instanceof CSSImportRule ? [...(rule.styleSheet?.cssRules ?? [])] : rule));

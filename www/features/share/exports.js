@@ -83,7 +83,10 @@ export function makers(app) {
       const { playground } = app.run;
       const run = playground.json(link);
       const { branch, length } = playground.cursor();
-      /** The text of each slice: writing all at the end would hold up the page. @type {string[]} */
+      /**
+       * The JSON of each slice of actions. Serialising all actions at the end would block the page.
+       * @type {string[]}
+       */
       const texts = [];
       let count = 0;
       const piece = () => {
@@ -120,7 +123,8 @@ export function makers(app) {
     /** @param {Theme} theme @param {(fraction: number) => void} onProgress */
     async animation(theme, onProgress) {
       const made = await fromCopy((copy) => {
-        // In a run that must be cut, the user chooses the part by going there.
+        // If a run is too long and must be cut, the part around the current step is kept, so the user chooses the part
+        // by going there.
         const { index, length } = copy.cursor();
         if (index === 0 || length <= ANIMATION_LIMITS.steps) goToTitleStep(copy);
         return animatedSvg(copy, { ...style(), onProgress }, coloursOfPage(theme));
@@ -142,7 +146,7 @@ async function copyOf(app) {
     const link = playground.link(true);
     make = () => Playground.beginLink(link);
   } catch {
-    // Longer than a link may be.
+    // The run is too long for a link, so copy it as scenario text.
     const text = playground.text();
     make = () => Playground.beginText(text);
   }

@@ -9,7 +9,7 @@ import { STAGE } from "../../drawing/sizes.js";
  * @typedef {{scene: Scene, isFallback: boolean, isComplete: boolean}} LaidOut
  */
 
-/** The unit of cost is one text that is not shown. */
+/** The cost of each defect of a layout, in units of one text that is not shown. */
 const COST = { fallback: 1000, abridged: 200, omitted: 30, collision: 30, perPixelOfHeight: 0.04 };
 const USUAL_HEIGHT = { perWidth: 0.53, min: 360, max: 720, narrow: 440 };
 const EXTRA_HEIGHTS = { usual: [0, 80, 160], crowded: [260, 400, 600, 900] };
@@ -22,14 +22,21 @@ export function collidingMessages({ groups }) {
   );
 }
 
-/** Zero if the figure has all that it must have. @param {LaidOut} figure */
+/**
+ * Returns the total cost of a layout's defects, which is zero if the figure shows everything that it must.
+ * @param {LaidOut} figure
+ */
 export const defectsOf = ({ scene, isFallback, isComplete }) =>
   COST.fallback * Number(isFallback) +
   COST.abridged * Number(!isComplete) +
   COST.omitted * scene.omitted.length +
   COST.collision * Math.sign(collidingMessages(scene).length);
 
-/** Layouts drop optional texts without notice, so the texts that remain are counted too. @param {LaidOut} figure */
+/**
+ * Returns the cost of a layout: its defects, minus the number of texts that it shows in full. Texts are counted because
+ * layouts drop optional ones silently.
+ * @param {LaidOut} figure
+ */
 export function lossOf(figure) {
   const counts = figure.scene.groups.map(
     ({ shapes }) => shapes.filter((shape) => shape.type === "text" && !shape.text.endsWith("…")).length,
@@ -37,14 +44,17 @@ export function lossOf(figure) {
   return defectsOf(figure) - sum(counts);
 }
 
-/** The first of the cheapest. @template T @param {T[]} candidates @param {(candidate: T) => number} costOf */
+/**
+ * Returns the candidate with the lowest cost, or the first of them in a tie.
+ * @template T @param {T[]} candidates @param {(candidate: T) => number} costOf
+ */
 export function cheapest(candidates, costOf) {
   const costs = candidates.map(costOf);
   return candidates[costs.indexOf(Math.min(...costs))];
 }
 
 /**
- * The figure at the height beyond which it would gain little.
+ * Lays out the figure at the height beyond which more height would improve it only a little.
  * @template {LaidOut} Figure
  * @param {number} width
  * @param {(height: number) => Figure} layOut

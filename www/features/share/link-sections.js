@@ -15,7 +15,7 @@ const LONG = 2000;
 const TOO_LONG = 4000;
 /** Up to this many characters make a QR code that a phone reads with ease. */
 const FITS_QR = 300;
-/** A task's gap with the teacher's lines, and one that a student has filled. */
+/** Matches a gap of a task that contains the teacher's solution. `ANSWER` matches one that a student has filled in. */
 const SOLUTION = /^\s*#:\s*solution\b/m;
 const ANSWER = /^ *#: *answer *\n(?!\s*(pass\s*)?#: *end)/m;
 

@@ -10,12 +10,12 @@ const HEIGHT = 440;
 const BANDS_HEIGHT = 740;
 
 /**
- * The shared run, as an embed names it: a shipped scenario at a moment, or the link that holds everything. In their
- * place may stand a script of the figure "Strong, weak, eventual", or a comparison.
+ * What an embed shows: a built-in scenario at a step, or a link that contains the whole run. It may instead be a script
+ * of the figure "Strong, weak, eventual", or a comparison.
  * @typedef {{scenario?: string, at?: number | null, view?: string, consistency?: string, compare?: string, module?: string}} Source
  */
 
-/** What a frame is allowed. */
+/** The `sandbox` attribute of an embedding iframe. */
 let sandbox = "allow-scripts allow-popups allow-popups-to-escape-sandbox";
 /** @type {Promise<void> | undefined} */
 let learning;
@@ -34,15 +34,18 @@ export async function learnSandbox() {
   ));
 }
 
-/** The folder that others reach the playground in; documents cannot name one that nobody else can open. */
+/**
+ * Returns the public base URL of the playground, or an empty string if none is known. A document must not link to an
+ * address that only this user can open.
+ */
 function site() {
   return SITE?.href ?? "";
 }
 
 /**
- * A text that is one in every dialect of Markdown, HTML in it included: what any of them takes for more than a
- * letter is written as its number, which none reads as notation. What turns the direction of writing would turn the
- * document's, too, and is left out.
+ * Escapes a text for every dialect of Markdown, including inline HTML. Each character that some dialect treats as
+ * markup becomes a numeric character reference. Bidirectional control characters are removed, because they would also
+ * reverse the surrounding document.
  * @param {string} text
  */
 function inMarkdown(text) {
@@ -52,7 +55,10 @@ function inMarkdown(text) {
     .replace(/[\u202a-\u202e\u2066-\u2069]/g, "");
 }
 
-/** An address between brackets. @param {string} url */
+/**
+ * Escapes the parentheses in a URL, for use as the target of a Markdown link.
+ * @param {string} url
+ */
 const inBrackets = (url) => url.replace(/[()]/g, (bracket) => (bracket === "(" ? "%28" : "%29"));
 
 /** @param {string} title @param {string} url */
@@ -66,7 +72,8 @@ export function markdownPicture(title, file, url) {
 }
 
 /**
- * The custom element and the script that makes it one. Generators of documentation leave a `<div>` alone.
+ * Returns the markup of the custom element, with the script that defines it. It uses a `<div>`, which documentation
+ * generators leave unchanged.
  * @param {Source} source
  */
 export function elementMarkup({ scenario = "", at = null, view, consistency, compare, module }) {
@@ -108,7 +115,10 @@ function subjectOf({ scenario = "", consistency, compare }) {
   return consistency ? ["consistency", consistency] : ["scenario", scenario];
 }
 
-/** True for a picture other than the protocol's figure. @param {string | undefined} view */
+/**
+ * Returns true if the view is one that the user chose instead of the protocol's own figure.
+ * @param {string | undefined} view
+ */
 function isChosen(view) {
   return view === "circle" || view === "lanes";
 }

@@ -22,7 +22,10 @@ const MANUAL = { sendMs: 255, sendSamples: 3, restMs: 300, deliverMs: 500, deliv
 /** Recording yields to the page at this interval. */
 const SLICE_MS = 30;
 
-/** All steps, or `count` around the current one. @param {number} length @param {number} index @param {number} count */
+/**
+ * Returns the range of steps to record: all of them, or `count` steps around the current one.
+ * @param {number} length @param {number} index @param {number} count
+ */
 export function stretch(length, index, count) {
   if (length <= count) return { from: 0, to: length };
   const from = Math.max(0, Math.min(length - count, index - Math.round(count * FRACTION_BEFORE)));
@@ -63,7 +66,10 @@ export function sampleStep({ playground, frame, about }, isLast, previous) {
 const sampleMotion = (count, durationMs, sampleAt) =>
   range(count + 1).map((index) => ({ ...sampleAt(index / count), durationMs: index < count ? durationMs / count : 0 }));
 
-/** Time passes until the next action. @param {Frame} frame @param {Int32Array | null} next its row @returns {Samples} */
+/**
+ * Returns the samples of a step in a timed run, during which time passes until the next action.
+ * @param {Frame} frame @param {Int32Array | null} next its row @returns {Samples}
+ */
 function timedSamples({ cursor, messages }, next) {
   const spanMs = next ? next[AT_MS] - cursor.nowMs : 0;
   const sampleAt = (/** @type {number} */ t) => {
@@ -78,7 +84,8 @@ function timedSamples({ cursor, messages }, next) {
 }
 
 /**
- * Messages move to their position in the queue, and then the next action's message is delivered.
+ * Returns the samples of a step in a manually scheduled run: messages move to their positions in the queue, and then
+ * the next action's message is delivered.
  * @param {Frame} frame @param {Int32Array | null} next its row @param {Flight[]} previous @returns {Samples}
  */
 function manualSamples({ cursor: { nowMs }, messages }, next, previous) {

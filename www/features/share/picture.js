@@ -51,11 +51,14 @@ import { stillFigure } from "./still-figure.js";
 addWords(english, () => import("../../locale/zh.share.js"));
 
 export const FIGURE_HEIGHT_MIN = 120;
-/** The caption's `text` is limited only in a picture of a given height. */
+/**
+ * The maximum number of lines of a picture's heading and caption. The caption's `text` is limited only in a picture of
+ * a given height.
+ */
 const LINES_MAX = { heading: 2, text: 4 };
 /** The usual height of an answer's figure, so that question, answer and figure fit a window of 720 pixels. */
 const BARE_HEIGHT = 390;
-/** A timed run without steps is played this far. */
+/** The number of steps that are played first if a timed run has none yet. */
 const LIVE_STEPS = 60;
 /** The fraction of the time until the next step that has passed in a picture of the title's step. */
 const ON_THE_WAY = 0.6;
@@ -93,7 +96,10 @@ export function spreadOver(steps) {
   return range(count).map((index) => steps[Math.floor(((index + 1) * steps.length) / count) - 1]);
 }
 
-/** The present step. @type {(playground: Playground, style: Pick<Style, "view">, replacements?: Replacements) => Moment} */
+/**
+ * Collects what is needed to draw the current step.
+ * @type {(playground: Playground, style: Pick<Style, "view">, replacements?: Replacements) => Moment}
+ */
 export function momentOf(playground, { view }, { nowMs, note, title } = {}) {
   const [frame, about] = [frameOf(playground), playground.about()];
   // Callouts belong to the step's own note.
@@ -175,7 +181,10 @@ export function fillFrame(layOut, frameWith) {
   }
 }
 
-/** The present step, after `preparePictures`. @type {(playground: Playground, style: Style, replacements?: Replacements) => Drawing} */
+/**
+ * Draws the current step as a still picture. `preparePictures` must have been called.
+ * @type {(playground: Playground, style: Style, replacements?: Replacements) => Drawing}
+ */
 export function stillPicture(playground, style, replacements) {
   const shorten = (/** @type {string} */ text) => (style.isBuiltIn ? withoutInvitations(text) : text);
   const moment = forStill(momentOf(playground, style, replacements), shorten);
@@ -234,7 +243,8 @@ export function titleOf({ about, descriptor }, words) {
 }
 
 /**
- * The moment: `action 12 of 40 · 340 ms`, without a time where none passes.
+ * Describes the position in the run, such as `action 12 of 40 · 340 ms`. The time is left out if no simulated time
+ * passes.
  * @param {Moment} moment
  * @param {Style["t"]} t
  * @param {string} language

@@ -1,4 +1,4 @@
-// The ways of the share panel to hand a link to a phone: a QR code, and the system's own dialog.
+// The part of the share panel that sends a link to a phone: a QR code, and the system's share dialog.
 
 import { button, icon } from "../../ui/components.js";
 import { html } from "../../ui/html.js";

@@ -6,9 +6,9 @@ import { Playground } from "../../core/playground.js";
 import { wrapInDocument } from "../../drawing/backends/svg.js";
 
 const MARGIN = 4;
-/** The least pixels for a module, so that a phone can tell them apart. */
+/** The minimum size in pixels of a module (one square of the QR code), so that a phone can tell the modules apart. */
 const MODULE = 4;
-/** Up to this many modules a side, a phone reads it at arm's length from a screen. */
+/** The largest number of modules per side at which a phone can read the QR code from a screen at arm's length. */
 export const EASY_SIDE = 65;
 
 /**

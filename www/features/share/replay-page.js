@@ -8,7 +8,10 @@ import { markupAt, replayPlayer, replayView } from "./replay-player.js";
 import { escapeText } from "../../drawing/backends/svg.js";
 import { FONT_FAMILY } from "../../drawing/text.js";
 
-/** Data in a script: no text of a scenario may end it. @param {unknown} value */
+/**
+ * Serialises a value as JSON for an inline script, escaped so that no text of a scenario can end the script.
+ * @param {unknown} value
+ */
 const asData = (value) =>
   JSON.stringify(value).replace(
     /[<>&\u2028\u2029]/g,
@@ -16,7 +19,7 @@ const asData = (value) =>
   );
 
 /**
- * The colours in both themes, for the reader's to choose.
+ * Returns the CSS for the colours of both themes, so that the reader's theme can choose between them.
  * @param {import("../../lib/theme.js").Colours} light
  * @param {import("../../lib/theme.js").Colours} dark
  */

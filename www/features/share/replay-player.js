@@ -3,7 +3,7 @@
 /** @import { Replay } from "./replay.js" */
 
 /**
- * The markup of each group, on the way from a keyframe to the next one of the same step.
+ * Returns the markup of each group, interpolated between a keyframe and the next keyframe of the same step.
  * @param {import("./keyframes.js").Recording} recording
  * @param {number} keyframe
  * @param {number} t from 0 to 1

@@ -36,7 +36,10 @@ export async function recordReplay(playground, { onProgress, ...style }) {
   const steps = [];
   /** @type {Flight[]} */
   let previous = [];
-  /** As on the page, playback waits at the first sentence of each pattern. @type {Set<string>} */
+  /**
+   * The caption templates seen so far. As on the page, playback pauses at the first caption of each template.
+   * @type {Set<string>}
+   */
   const patterns = new Set();
 
   for await (const index of visitSteps(playground, { from, to }, onProgress)) {

@@ -13,7 +13,10 @@ const PIXELS_WIDE = 1920;
 /** A second click must not start a second export. */
 let isExporting = false;
 
-/** Shows its own progress and errors. @param {App} app @param {"light" | "dark"} [theme] the page's by default */
+/**
+ * Saves the run's slides as a ZIP file, showing its own progress and errors.
+ * @param {App} app @param {"light" | "dark"} [theme] the page's by default
+ */
 export async function exportSlides(app, theme) {
   if (isExporting) return;
   isExporting = true;
@@ -51,7 +54,10 @@ async function slideFiles(app, make, theme) {
   }
 }
 
-/** The page goes on between two slides. @template T @param {App["run"]["playground"]} playground @param {() => T} visit */
+/**
+ * Calls `visit` and then restores the run's cursor, because the page keeps using the run between two slides.
+ * @template T @param {App["run"]["playground"]} playground @param {() => T} visit
+ */
 function keepingCursor(playground, visit) {
   const { branch, index } = playground.cursor();
   try {

@@ -23,11 +23,12 @@ import {
 
 /** A slide is laid out at one of these widths and scaled to the screen, so a greater width makes the letters smaller. */
 const WIDTHS = [960, 1120, 1280, 1600];
-/** In the unit of `lossOf`. */
+/** The cost of each pixel of layout width, in the unit of `lossOf`. */
 const COST_PER_PIXEL = 0.04;
 
 /**
- * Moves the cursor. All slides have one width, so that the figure stands still, unless a slide needs a greater one.
+ * Yields the scene of each slide, moving the playground's cursor in the process. All slides have the same layout width,
+ * so that the figure does not move, unless a slide needs a greater one.
  * @param {Playground} playground after `preparePictures`
  * @param {Style} style
  * @returns {Generator<import("../../drawing/framing.js").SlideDrawing>}

@@ -1,4 +1,5 @@
-// Decides what a still leaves out. Its reader cannot click or step on, so it has only what its caption may be about.
+// Decides what a still picture leaves out. Its reader cannot click or step through the run, so it shows only what its
+// caption may be about.
 
 import { CLIENT_BASE, MESSAGE_STRIDE } from "../../core/types.js";
 import { figureInView } from "../../drawing/figure.js";
@@ -11,9 +12,15 @@ import { isOfPresentStep } from "../../drawing/parts/focus.js";
  * @import { Moment } from "./picture.js"
  */
 
-/** Among more nodes, messages have no labels, and their number is the picture. */
+/**
+ * The maximum number of nodes for which messages are thinned out. With more nodes, messages have no labels, and their
+ * sheer number is what the picture shows.
+ */
 const THINNED_NODES_MAX = 9;
-/** Requests for a click. Removed only from built-in notes: a user's “Click counts are lost” would match too. */
+/**
+ * Patterns for sentences that invite the reader to click. They are removed only from built-in notes, because a user's
+ * “Click counts are lost” would match too.
+ */
 const INVITATIONS = [
   /^(Click|Tap|Hover|Drag) |^Press “|^Choose .* to see |, and watch |^Now break it\./,
   /^(点击|拖动|按“)|^选择.*可以看到|，看它们怎么做|^现在.*破坏/,
@@ -34,7 +41,8 @@ const withoutSpareRows = (part) =>
     : part;
 
 /**
- * Shows the clients of earlier requests too. Keeps no space for idle clients or later rows.
+ * Adapts a step for a still picture. The clients of earlier requests are shown too, and no space is kept for idle
+ * clients or for table rows that appear later.
  * @param {Moment} moment
  * @param {(text: string) => string} shorten applied to the callouts
  * @returns {Moment}
@@ -72,7 +80,11 @@ export function withMessages(moment, isShown) {
   return { ...moment, frame: { ...frame, messages, next: hidesNext ? null : frame.next } };
 }
 
-/** In lanes, each message has its place in time, so old ones are not in the way. @param {Moment} moment */
+/**
+ * Returns true if no messages need to be left out. In lanes, each message has its place on the time axis, so old ones
+ * are not in the way.
+ * @param {Moment} moment
+ */
 export const showsAllMessages = ({ frame, view }) =>
   figureInView(frame.figure, view).arrangement === "lanes" || frame.nodes.length > THINNED_NODES_MAX;
 

@@ -1,4 +1,5 @@
-// Composes the figure of a still, which need not stay in place from step to step.
+// Composes the figure of a still picture. Unlike on the stage, its parts need not keep their positions from step to
+// step.
 
 import { withClearTexts } from "../../drawing/crossings.js";
 import { extentOf, translateGroup } from "../../drawing/framing.js";
@@ -15,7 +16,10 @@ import { knotsOf, untidinessOf } from "./untidiness.js";
  * @typedef {(moment: Moment, size: {width: number, height: number}) => LaidOut} LayOut
  */
 
-/** The limits on the messages in flight. The next is tried if the messages are tangled. */
+/**
+ * The limits on the number of messages in flight to try, in order. A lower limit is tried if the messages cannot be
+ * labelled clearly.
+ */
 const MESSAGE_LIMITS = [4, 2, 0];
 /** The least distance of an outline from the side of the picture. */
 const SIDE_MARGIN = 8;
@@ -48,7 +52,8 @@ function untangled(moment, compose) {
     if (knotsOf(tried.scene) < knotsOf(figure.scene)) [shown, figure] = [fewer, tried];
   };
   for (const limit of MESSAGE_LIMITS.slice(1)) reduceTo(withFewMessages(moment, limit));
-  // A dot says nothing, unless the step's own sentence names its message, or the message is a mere heartbeat.
+  // Remove the messages that are drawn as unlabelled dots, which tell the reader nothing, unless the step's caption
+  // names them or they are heartbeats.
   const {
     cursor,
     note,

@@ -1,4 +1,5 @@
-// Counts the blemishes of a figure that has all its parts, so that a still can choose among its layouts.
+// Counts the visual flaws of a figure that has all its parts, so that the tidiest layout can be chosen for a still
+// picture.
 
 import { groupBounds } from "../../drawing/backends/hit-test.js";
 import { crossingsOf } from "../../drawing/crossings.js";
@@ -10,7 +11,7 @@ import { crossesRect, gapBetween, inflate, overlaps } from "../../drawing/geomet
  * @import { Scene } from "../../drawing/scene.js"
  */
 
-/** In the unit of `lossOf`. */
+/** The cost of each kind of flaw, in the unit of `lossOf`. */
 const COST = { crossing: 3, knot: 2, strayName: 8, coveringStamp: 4, crampedCard: 2 };
 const ARROW_ROLES = ["route", "trace", "arrow"];
 const FAINT_OPACITY = 0.5;
@@ -44,7 +45,10 @@ function strayNamesOf({ groups }) {
   }).length;
 }
 
-/** The number of boxes in lanes that hide a part of a bar. @param {Scene} scene */
+/**
+ * Counts the stamps (boxes with a node's state) in a lane chart that hide part of a bar.
+ * @param {Scene} scene
+ */
 function coveringStampsOf({ groups }) {
   const [stamps, bars] = ["stamp", "span"].map((kind) => groups.filter(({ role }) => role === kind).map(groupBounds));
   return stamps.filter((stamp) => bars.some((bar) => bar.h > stamp.h / 2 && overlaps(stamp, bar, -bar.h / 4))).length;

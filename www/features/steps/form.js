@@ -11,9 +11,12 @@ import { writeNote, writeTitle } from "./edits.js";
  * @import { Key } from "../../locale/keys.js"
  */
 
-/** Any other label is the target of a callout. @type {Record<string, Key | undefined>} */
+/**
+ * The prompt for each label of a remark. A label that is not listed here names the target of a callout.
+ * @type {Record<string, Key | undefined>}
+ */
 const PROMPTS = { "": "talk.notePrompt", ask: "talk.askPrompt", answer: "talk.answerPrompt", title: "talk.title" };
-/** In the order of a remark's texts. */
+/** The names of the languages, in the order of a remark's texts. */
 const LANGUAGES = ["English", "中文"];
 
 export class TextForm {
@@ -37,7 +40,7 @@ export class TextForm {
     this.formerNotes = app.run.playground.notes();
     this.step = place?.index ?? 0;
     const own = Number(app.language === "zh");
-    // Equal texts are one text that stands in for its translation.
+    // If both languages have the same text, it is untranslated, so the other language's field starts empty.
     for (const { texts } of fields) if (texts[0] === texts[1]) texts[1 - own] = "";
     this.isNew = !fields[0].texts.some(Boolean);
     this.column = this.isNew || fields[0].texts[own] ? own : 1 - own;

@@ -19,7 +19,9 @@ import { RowWindow } from "./window.js";
 addWords(english, () => import("../../locale/zh.talk.js"));
 ICON_PATHS.bin = "M2.5 4.5h11M6 4.5v-2h4v2M4 4.5l.6 9h6.8l.6-9";
 
-/** The time for new sentences in one animation frame, and the rows of one call. */
+/**
+ * The time budget per animation frame for fetching the descriptions of steps, and the number of rows fetched per call.
+ */
 const SENTENCES = { ms: 25, rows: 20 };
 
 export class StepsPanel {
@@ -31,7 +33,10 @@ export class StepsPanel {
   form = null;
   /** True while the next click on a node places a callout. */
   isPlacing = false;
-  /** The rows of the window. @type {Map<number, StepRow>} */
+  /**
+   * The rows that are currently rendered, by step.
+   * @type {Map<number, StepRow>}
+   */
   #rows = new Map();
   /** The branch that `#rows` belongs to. */
   #branch = -1;

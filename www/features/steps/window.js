@@ -7,7 +7,7 @@ const ROWS = 120;
 const SLACK = 25;
 const ROWS_ABOVE = 40;
 const ROW_HEIGHT = 40;
-/** Browsers limit the height of an element. */
+/** The maximum height of the list in pixels, because browsers limit the height of an element. */
 const HEIGHT_MAX = 8_000_000;
 
 export class RowWindow {
@@ -64,7 +64,7 @@ export class RowWindow {
     draw(this.#first, end - 1, `padding: ${this.#first * this.#rowHeight}px 0 ${(count - end) * this.#rowHeight}px`);
     const row = this.rows()[anchor.index - this.#first];
     const shift = row ? row.offsetTop - anchor.offset - this.scroller.scrollTop : 0;
-    // Any assignment would end a smooth scroll.
+    // Assign `scrollTop` only when necessary, because any assignment stops a smooth scroll.
     if (Math.abs(shift) >= 1) this.scroller.scrollTop += shift;
   }
 }

@@ -1,4 +1,5 @@
-// One analysis as the page holds it: the report so far, its pictures in the page's language, and its escapes.
+// The page's state of one "Why did it break?" analysis: the report so far, its pictures in the page's language, and its
+// escapes (continuations that avoid the violation).
 
 import { inEnglish } from "../../i18n/phrase.js";
 import { WhyWorker } from "../../core/search/why-worker.js";
@@ -15,7 +16,7 @@ export class Analysis {
   state = "running";
   /** Why it has failed. @type {unknown} */
   error = null;
-  /** True once each run has its cause. */
+  /** True once the cause of the violation has been found for each run of the report. */
   isExplained = false;
   hasChart = false;
   #worker = new WhyWorker();
@@ -78,14 +79,18 @@ export class Analysis {
     this.#changed();
   }
 
-  /** Futures are sampled only while their chart is shown. @param {boolean} hasChart */
+  /**
+   * Shows or hides the chart of failure percentages. Random continuations are sampled only while it is shown.
+   * @param {boolean} hasChart
+   */
   setChart(hasChart) {
     this.hasChart = hasChart;
     this.setRunning(true);
   }
 
   /**
-   * The core joins and measures translated texts, so a request is repeated with the translations that the core lacked.
+   * Requests a picture from the worker. The core joins and measures translated texts, so the request is repeated with
+   * any translations that the core lacked.
    * @template {"picture" | "diagram"} Request an SVG file, or the data for a scene
    * @param {Request} request
    * @param {{run: number, width?: number, chart?: boolean}} target

@@ -22,7 +22,7 @@ function emphasised(text, [keyword, ...rest], clause) {
 
 /** The line to blame below its conditions, and the values that its handler read. @param {WhyView["app"]} app @param {import("../../../crates/web/types/why.js").WhyCode} code */
 function codeView(app, { line, lines, values }) {
-  // The lanes call a node by its role. A string is the user's text, and stays as it is.
+  // Replace node ids by role names, as in the lanes. A quoted string is the user's own text, and stays as it is.
   const named = (/** @type {string} */ value) => (/['"]/.test(value) ? value : app.withNames(value));
   const row = (/** @type {[number, string]} */ [number, text], /** @type {number} */ depth) =>
     html`<div class=${number === line && "main"}><span>${number}</span><code>${"  ".repeat(depth)}${text}</code></div>`;

@@ -12,8 +12,9 @@ const ENDING_STEPS = 100;
 const DEPARTURE = "From here on this run goes a way of its own.";
 
 /**
- * Checking a whole run fetches large modules. The runs of sweeps and searches have a title, an expectation, or source
- * code that declares more than invariants. A run that a person has changed or played has only inherited its title.
+ * Returns true if the run is worth checking for a violation, which needs large modules to be fetched. The runs of
+ * sweeps and searches have a title, an expectation, or source code that declares more than invariants. A run that the
+ * user has changed or played has only inherited its title.
  * @param {import("../../run/app.js").App} app
  */
 function mayFail(app) {
@@ -68,7 +69,10 @@ export function createWhyButton(app) {
     }
   }
 
-  /** The run of a sweep or a search opens long before its violation. A built-in scenario keeps its ending to itself. */
+  /**
+   * Looks ahead for a violation, because the run of a sweep or a search opens long before it. Built-in scenarios are
+   * skipped, so that their ending is not given away.
+   */
   async function probe() {
     const { playground, frame, scenarioId } = app.run;
     if (!frame?.cursor.length || scenarioId || app.lesson.id) return;
@@ -101,7 +105,7 @@ export function createWhyButton(app) {
     if (!isSame && !replaces) probeQuietly();
   });
   app.on("why", ({ property }) => void open(property));
-  // The stage finds a run's loop during `change`.
+  // Update on `tick`, because the stage finds a run's liveness loop only during `change`.
   app.on("tick", update);
   probeQuietly();
   update();

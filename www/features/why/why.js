@@ -1,5 +1,5 @@
 // "Why did it break?": the analysis of one violation, shown in place of the stage. It stays while the user plays
-// escapes or reads code, and ends when another run is opened.
+// escapes (continuations that avoid the violation) or reads code, and ends when another run is opened.
 
 import { fetchMore } from "../../core/engine.js";
 import { withNames } from "../../core/node-names.js";
@@ -33,7 +33,10 @@ const NARROW_HEIGHT = { chart: 400, lanes: 240 };
 export const prepare = (app) => Promise.all([addStyles("features/why/why.css"), fetchMore(), loadSentences(app)]);
 
 export class WhyView {
-  /** The search for an escape, or its failure. @type {{key: "why.escaping" | "why.noEscape", step: number} | null} */
+  /**
+   * The notice that a continuation without the violation is being searched for, or that none was found.
+   * @type {{key: "why.escaping" | "why.noEscape", step: number} | null}
+   */
   notice = null;
   /** @type {import("../../../crates/web/types/why.js").WhyDiagram | null} */
   diagram = null;
@@ -58,7 +61,8 @@ export class WhyView {
   /** True if Close has stopped the analysis, which then continues when it is shown again. */
   #isSuspended = false;
   /**
-   * The escapes that are branches already. The replay with the missing rule has no step.
+   * The escapes (continuations that avoid the violation) that have been added as branches. `step` is null for the
+   * replay with the missing rule switched on.
    * @type {{run: number, step: number | null, branch: number, from: number, length: number, summary: import("../../i18n/phrase.js").Phrase}[]}
    */
   #escapes = [];
@@ -93,7 +97,7 @@ export class WhyView {
     printScaled(this.#host);
   }
 
-  /** The place of the page's run in the report; -1 until it is there. */
+  /** The index of the open run among the report's runs; -1 until the report contains it. */
   get runIndex() {
     return this.analysis.report?.runs.findIndex(({ isReduced }) => isReduced === this.#pair.isReduced) ?? -1;
   }
@@ -143,7 +147,7 @@ export class WhyView {
 
   #goToViolation() {
     const { lesson, playback, run } = this.app;
-    // A lesson would turn back to an earlier page.
+    // In a lesson, keep the cursor where it is: seeking would return the lesson to an earlier step.
     const stays = !this.run || (lesson.id && this.#isOnBranch);
     playback.seek(this.#pair.branch, stays ? run.frame.cursor.index : this.run.length);
   }
@@ -158,7 +162,11 @@ export class WhyView {
     this.app.changed();
   }
 
-  /** The entry that Back leads to names the original run, so the reduced one must not stay. @param {boolean} keepsRun */
+  /**
+   * Handles the browser's Back button. The history entry that it leads to names the original run, so the reduced run
+   * must not stay open.
+   * @param {boolean} keepsRun
+   */
   #onBack(keepsRun) {
     if (keepsRun && this.#pair.isReduced) {
       this.#pair.switch().catch(this.analysis.fail);
@@ -213,7 +221,7 @@ export class WhyView {
     this.app.panels.show("code", { at: "handler" });
   }
 
-  /** Opens the code of the violated property. A stall shows only at the end of its run. */
+  /** Opens the code of the violated property. A liveness violation shows only at the end of its run. */
   showViolation() {
     const { app, analysis, run } = this;
     app.playback.seek(this.#pair.branch, run?.length ?? 0);
@@ -221,7 +229,10 @@ export class WhyView {
     app.panels.show("code", { at: "invariant" });
   }
 
-  /** The file has the chart, so its futures are sampled first. Stop, Close and hiding the chart cancel it. */
+  /**
+   * Saves the analysis as a file. The file includes the chart, so random continuations are sampled first. Stop, Close
+   * and hiding the chart cancel the download.
+   */
   async download() {
     const { app, analysis } = this;
     if (this.#isDownloading) return;
@@ -274,7 +285,10 @@ export class WhyView {
     this.#playBranch(step);
   }
 
-  /** False if the escape of this step is no branch yet. @param {number | null} step */
+  /**
+   * Plays the branch that avoids the violation from this step. Returns false if no such branch has been added yet.
+   * @param {number | null} step
+   */
   #playBranch(step) {
     const { app } = this;
     const escape = this.#escapes.find((known) => known.run === this.runIndex && known.step === step);
@@ -301,14 +315,14 @@ export class WhyView {
       .join(" · ");
   }
 
-  /** The summary of the escape that is shown. */
+  /** Shows as the headline the summary of the escape (the continuation that avoids the violation) on the stage. */
   #showHeadline() {
     const { app } = this;
     const { headline, frame } = app.run;
     const headlines = this.#headlines;
     const isOwn = headline !== null && headline === headlines.own;
     if (!isOwn) headlines.covered = headline;
-    // An escape says nothing about the steps that are added to it.
+    // An escape's summary does not apply to steps that were added to its branch later.
     const escape = this.#escapes.find(
       ({ run, branch, length }) =>
         run === this.runIndex && branch === frame.cursor.branch && frame.cursor.index <= length,

@@ -11,7 +11,10 @@ import "../../run/sentences.js";
 
 /** @type {import("../../i18n/messages.js").Table | undefined} */
 let table;
-/** By the translator of a run. @type {WeakMap<Translator, Translator>} */
+/**
+ * Caches the analysis's translator for each run's translator.
+ * @type {WeakMap<Translator, Translator>}
+ */
 const translators = new WeakMap();
 
 addWords(english, async () => {

@@ -1,4 +1,5 @@
-// The bands figure: the same requests and faults in several runs, each a lane chart of clients and replicas.
+// Lays out the bands figure, which shows the same requests and faults in several runs. Each run is a chart with a
+// horizontal lane for each client and replica.
 
 import { centreOf, inflate, range, rectAround } from "../../geometry.js";
 import { LAYER, SceneBuilder } from "../../scene.js";
@@ -72,7 +73,10 @@ function addAxis(chart, { figure: { endMs, measured }, grid, t }) {
   }
 }
 
-/** Parts are added in the order of their labels' importance. @param {Run} run */
+/**
+ * Draws one run. Its parts are added in order of importance, so that the most important labels are placed first.
+ * @param {Run} run
+ */
 function addRun(run) {
   const { chart, figure, grid, nowMs, t } = run;
   const clients = figure.clients.map(([client, replica]) =>
@@ -106,7 +110,10 @@ function addRun(run) {
   chart.placeLabels();
 }
 
-/** A crown wherever a node begins to lead, if that happens within the figure. @param {Run} run */
+/**
+ * Draws a crown wherever a node becomes leader within the time span of the figure.
+ * @param {Run} run
+ */
 function addElections({ chart, grid, panel: { elections = [] }, rows, nowMs }) {
   if (elections.every(([ms]) => ms === 0)) return;
   for (const [index, [ms, node]] of elections.filter(([time]) => time <= nowMs).entries()) {
@@ -163,14 +170,21 @@ function addValues(run) {
   });
 }
 
-/** The label of a run's ending covers a line across the lanes if no position is free. @param {LaneChart} chart @param {Parameters<LaneChart["label"]>[0]} label */
+/**
+ * Adds the label that says how a run ended. If no position is free, the label may cover a line that crosses the lanes.
+ * @param {LaneChart} chart @param {Parameters<LaneChart["label"]>[0]} label
+ */
 function addEnding(chart, label) {
   if (chart.label(label)) return;
   const style = { fill: /** @type {const} */ ("panel"), radius: BANDS.radius, ...label.style };
   chart.label({ ...label, style, priority: "required", displaces: true });
 }
 
-/** A line wherever the replicas come to agree, with a flag if the agreement lasts. @param {Run} run */
+/**
+ * Draws a line across the replicas at each time they converge, and a "converged" label if they stay converged to the
+ * end.
+ * @param {Run} run
+ */
 function addAgreements({ chart, grid, panel: { agreements = [], ending }, rows, nowMs, t }) {
   if (agreements.length === 0) return;
   const [first, middle, last] = rows.replicas;
@@ -223,7 +237,7 @@ function addDivergence({
   t,
 }) {
   if (oddReplica === null || ending === "converged" || ending === "unchanged") return;
-  // The start of the band is left to the name of its value.
+  // The first quarter of the replica's lane is kept free for the name of its value.
   const rest = grid.during(rows.replicas[oddReplica], endMs / 4, endMs);
   addEnding(chart, {
     key: "ending",

@@ -1,4 +1,4 @@
-// The faults of the bands figure: a bar for each above the runs, and its shade in each run.
+// Draws the faults of the bands figure: a bar for each fault above the runs, and a shaded area in each run.
 
 import { centreOf, inflate, range } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
@@ -56,7 +56,7 @@ function addBar(chart, { figure: { faults, endMs }, grid, t }, index) {
       style: { ...SOFT, colour: "bad", weight: 700 },
       positions,
     });
-  // Beside its bar, a label could lie on another fault of the same strip.
+  // If several faults share a row, a label beside one bar could cover another bar.
   const isAlone = grid.strips.every((other) => other === strip || other.y !== strip.y);
   const beside = (/** @type {Size} */ size) => (isAlone ? chart.inLine(bar, size).map(({ x }) => ({ x, y })) : []);
   if (!addName((size) => chart.within(inner, size))) addName(beside);
@@ -69,7 +69,10 @@ function addBar(chart, { figure: { faults, endMs }, grid, t }, index) {
     });
 }
 
-/** The shade of each fault, and a torn edge between the sides of a partition. @param {Run} run */
+/**
+ * Shades the duration of each fault in one run, and draws a jagged line between the sides of a partition.
+ * @param {Run} run
+ */
 export function addFaults({ chart, figure, grid, panel, rows: { gaps, bounds } }) {
   for (const [index, fault] of faultsIn(figure, panel).entries()) {
     const { x, w } = grid.during(bounds, fault.fromMs, fault.toMs);

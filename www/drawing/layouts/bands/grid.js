@@ -17,7 +17,10 @@ import { BANDS, MEASURED } from "../../sizes/bands.js";
  *   takesRequests?: boolean, measured?: Pick<Compared, "period" | "groups">}} Figure only a comparison is `measured`
  */
 
-/** The parts of the grid that follow from the width. @param {Figure} figure @param {number} width */
+/**
+ * Returns the dimensions of the grid that depend on the width but not on the height.
+ * @param {Figure} figure @param {number} width
+ */
 function frameOf({ measured, faults }, width) {
   const { variants } = measured ? MEASURED : BANDS;
   const variant = variants.find(({ minWidth }) => width >= minWidth) ?? variants[0];
@@ -27,7 +30,11 @@ function frameOf({ measured, faults }, width) {
   return { ...variant, groupsMax, footer, strips, top: (Math.max(0, ...strips) + 1) * BANDS.stripHeight };
 }
 
-/** The strip of each fault. Only many faults share strips. @param {Fault[]} faults */
+/**
+ * Returns, for each fault, the index of the row above the runs that holds its bar. Faults share rows only if there are
+ * more than `MEASURED.ownStripsMax`.
+ * @param {Fault[]} faults
+ */
 function stripsOf(faults) {
   /** @type {number[]} */
   const strips = [];
@@ -39,7 +46,10 @@ function stripsOf(faults) {
   return strips;
 }
 
-/** The least height of a comparison. @param {Figure} figure @param {number} width */
+/**
+ * Returns the minimum height of a figure that compares runs with their measurements.
+ * @param {Figure} figure @param {number} width
+ */
 export function minHeightOf(figure, width) {
   const { isWide, heading, footer, top, groupsMax } = frameOf(figure, width);
   const lanes = (figure.clients.length + figure.replicas.length) * MEASURED.minPitch + 2 * BANDS.panelPadding;
@@ -64,7 +74,7 @@ export function bandsGrid(figure, { width, height }) {
     const h = Math.min(pitch - 2 * inset, measured ? MEASURED.maxThickness - 2 * inset : Infinity);
     return { x: left, y: y + (pitch - h) / 2, w: length, h };
   };
-  // In a comparison a client is above or below the replicas, whichever is nearer to its home.
+  // In a comparison, a client's lane is above or below the replicas, whichever is nearer to the client's home replica.
   const above = clients.filter(([, home]) => !measured || 2 * home < replicas.length);
   const lanes = [...above, ...replicas, ...clients.filter((client) => !above.includes(client))];
   const strip = { x: left, y: 1, w: length, h: stripHeight - 2 * clientInset };
@@ -77,7 +87,7 @@ export function bandsGrid(figure, { width, height }) {
     minFont,
     /** The room for the names of the lanes. */
     nameWidth: BANDS.nameEm * fontSize + siteWidth,
-    /** The first lane above the runs. */
+    /** The rectangle of the first row of fault bars, above the runs. */
     strip,
     /** The lane of each fault's bar. */
     strips: strips.map((index) => ({ ...strip, y: strip.y + index * stripHeight })),
@@ -106,14 +116,21 @@ export function bandsGrid(figure, { width, height }) {
   };
 }
 
-/** The faults with the nodes that they hit in one run, since a role may differ. @param {Figure} figure @param {Panel} panel */
+/**
+ * Returns the faults with the nodes that they affect in one run. A fault that targets a role may hit different nodes in
+ * each run.
+ * @param {Figure} figure @param {Panel} panel
+ */
 export const faultsIn = ({ faults }, { targets }) =>
   faults.map((fault, index) => ({ ...fault, nodes: targets?.[index] ?? fault.nodes }));
 
 /** True if a partition runs through the gap after a replica. @param {Fault} fault @param {number} gap */
 export const isTorn = ({ kind, nodes }, gap) => kind === "partition" && nodes.includes(gap) !== nodes.includes(gap + 1);
 
-/** A rectangle as a span of a lane chart. @param {Rect} rect */
+/**
+ * Converts a rectangle to a span of a lane chart.
+ * @param {Rect} rect
+ */
 export const spanOf = ({ x, y, w, h }) => ({ from: x, to: x + w, v: y + h / 2, thickness: h });
 
 const VALUE_FILLS = /** @type {const} */ (["t1", "t2", "t4", "t3", "t5", "t6", "t7"]);

@@ -1,4 +1,5 @@
-// The measures of a comparison's run: beside the lanes in a wide figure, and otherwise a table below them.
+// Draws the measurements of one run in a comparison: beside the lanes in a wide figure, and otherwise as a table below
+// them.
 
 import { rectAround } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
@@ -34,7 +35,10 @@ export function cellsOf(t, { due, answered, unanswered, reads, stale, longestMs,
   ];
 }
 
-/** "Cut off: B, C". @param {Input["t"]} t @param {Compared["clients"]} all @param {Group} group */
+/**
+ * Returns the name of a group of clients, such as "Cut off: B, C".
+ * @param {Input["t"]} t @param {Compared["clients"]} all @param {Group} group
+ */
 export const groupName = (t, all, { location, clients }) =>
   t(`compare.group.${location}`, { clients: clients.map((client) => all[client][0]).join(", ") });
 

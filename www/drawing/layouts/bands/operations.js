@@ -30,7 +30,10 @@ export function addOperations(run) {
   }
 }
 
-/** An operation as far as the run has been played. @param {Run} run @param {number} index */
+/**
+ * Returns the state of an operation at the time up to which the run has been played.
+ * @param {Run} run @param {number} index
+ */
 function operationAt(run, index) {
   const { figure, panel, grid, rows, nowMs } = run;
   const operation = { ...figure.calls[index], ...panel.operations[index] };
@@ -45,7 +48,7 @@ function operationAt(run, index) {
     isAnswered,
     isLeftOpen: !isAnswered && nowMs >= toMs,
     isStale: isAnswered && staleAtMs !== null,
-    // As in the measures, a wait counts from when the request was due.
+    // A comparison counts the wait from when the request was due, to match the measurements shown with the run.
     elapsedMs: Math.floor(Math.min(nowMs, toMs)) - (figure.measured ? atMs : fromMs),
     planned: grid.during(rows.clients[client], fromMs, toMs),
     bar: grid.during(rows.clients[client], fromMs, Math.min(nowMs, toMs)),
@@ -55,7 +58,7 @@ function operationAt(run, index) {
 }
 
 /**
- * An operation's name with its result, and each of the two alone.
+ * Returns an operation's labels: its verb with its value, the verb alone, and the value alone.
  * @param {Pick<Run, "t" | "valueNames">} words
  * @param {{isWrite: boolean, value: number | null, label?: string | null, argument?: string | null,
  *   isRefusal?: boolean}} operation
@@ -125,7 +128,7 @@ function labelInside({ chart: { scene }, figure, grid }, { key, bar }, texts, co
 }
 
 /**
- * Places a label next to a bar, and so far from other marks that its owner is clear.
+ * Places a label next to an operation's bar, far enough from other marks that it clearly belongs to this bar.
  * @param {Run} run @param {Operation} operation @param {string[]} texts @param {number[]} sides
  * @param {import("../lanes/chart.js").Label["style"]} [style]
  */
@@ -140,7 +143,11 @@ function labelBeside({ chart, rows }, { key, bar }, texts, sides, style) {
   return chart.label({ key: `${key} label`, texts, style, positions });
 }
 
-/** Returns true if the label has the value. A read's value never stands before the read. @param {Run} run @param {Operation} operation */
+/**
+ * Labels an operation beside its bar, and returns true if the label includes the value. A read's value is never placed
+ * before the read.
+ * @param {Run} run @param {Operation} operation
+ */
 function nameBeside(run, operation) {
   const { name, valueName, verb, isWrite, isAnswered } = operation;
   const sides = [...(isAnswered ? [AFTER] : []), ...(isWrite ? [BEFORE] : [])];
@@ -180,7 +187,11 @@ function labelStaleRead(run, operation) {
   variants.some((place) => place());
 }
 
-/** The names of a wait for the end of the faults, whose length says nothing about the protocol. @param {Run} run @param {string} value */
+/**
+ * Returns the candidate labels for an operation that waits until the faults end. They give no duration, because it
+ * would say nothing about the protocol.
+ * @param {Run} run @param {string} value
+ */
 function untimedWait({ figure, t }, value) {
   const period = figure.measured?.period ?? "faults";
   const waits = [t("compare.waitsUntil", { until: t(`compare.until.${period}`) }), t(`compare.untilShort.${period}`)];

@@ -1,4 +1,4 @@
-// The whole run at one width, with a lane for each branch.
+// Draws an overview of the whole run, scaled to the available width, with a lane for each branch.
 
 import { boundsOf, inflate } from "../../geometry.js";
 import { roundCorners } from "../orthogonal-route.js";
@@ -21,7 +21,7 @@ const MARKS = {
 };
 
 /**
- * Each branch follows its parent. Late forks come first, so that no lines cross.
+ * Sorts the branches so that each follows its parent. Later forks come first, so that no lines cross.
  * @param {Branch[]} branches @param {number | null} parent @returns {Branch[]}
  */
 export function inTreeOrder(branches, parent = null) {
@@ -30,7 +30,7 @@ export function inTreeOrder(branches, parent = null) {
 }
 
 /**
- * A branch and its ancestors, root first. Each ancestor ends where its child leaves.
+ * Returns a branch and its ancestors, root first. Each ancestor is cut off at the step where its child forks.
  * @param {Branch[]} branches @param {number | null} id @returns {Branch[]}
  */
 function ancestry(branches, id, end = Infinity) {

@@ -33,7 +33,10 @@ import { addRuler } from "./ruler.js";
 const ICON_COLOURS = { pause: "bad", plus: "ok" };
 const CLUSTER_Y = DIAGRAM.ruler + DIAGRAM.clusterRow / 2;
 
-/** Divides a height among the lanes. Below `minHeight` they overflow. @param {number} height @param {number} nodes @param {number} clients */
+/**
+ * Divides a height among the lanes. If the height is less than the returned `minHeight`, the lanes overflow it.
+ * @param {number} height @param {number} nodes @param {number} clients
+ */
 export function laneGrid(height, nodes, clients) {
   const { node, client, gap } = DIAGRAM;
   const top = DIAGRAM.ruler + DIAGRAM.clusterRow;
@@ -92,7 +95,10 @@ export function addHover({ scene, chart, viewport }, step) {
   });
 }
 
-/** The positions of an interval, cut off just outside the scene. @param {DiagramLayout} layout @param {Interval} interval */
+/**
+ * Returns the x coordinates at which an interval starts and ends, clamped to just outside the scene.
+ * @param {DiagramLayout} layout @param {Interval} interval
+ */
 function extentOf({ viewport, scene }, interval) {
   const [from, to] = [interval.from, interval.to].map((step) =>
     clamp(viewport.xOf(step), -DIAGRAM.bleed, scene.width + DIAGRAM.bleed),
@@ -148,7 +154,10 @@ function addIcons({ scene, chart, content, grid, viewport, cursor }) {
   }
 }
 
-/** Partitions, crashes and pauses. A crash is hatched, to differ from a pause without a label. @param {DiagramLayout} layout */
+/**
+ * Draws partitions, crashes and pauses. A crash is hatched, so that it differs from a pause even without a label.
+ * @param {DiagramLayout} layout
+ */
 function addFaults(layout) {
   const { chart, content, grid, t } = layout;
   /** @type {(from: number, to: number, v: number) => (size: Size) => import("../../geometry.js").Point[]} */
@@ -199,7 +208,10 @@ function addFaults(layout) {
   }
 }
 
-/** The cut through the steps at which the nodes recorded their states. @param {DiagramLayout} layout */
+/**
+ * Draws the cut of a distributed snapshot: a line through the steps at which the nodes recorded their states.
+ * @param {DiagramLayout} layout
+ */
 function addSnapshot({ scene, chart, content: { snapshot }, grid, viewport, cursor, t }) {
   if (snapshot.length === 0) return;
   // A node records its state just before the action that receives or sends a marker.
@@ -234,7 +246,11 @@ function addSnapshot({ scene, chart, content: { snapshot }, grid, viewport, curs
   });
 }
 
-/** A stamp begins after its event, which leaves the arrowhead and the playhead free. @param {DiagramLayout} layout */
+/**
+ * Draws the stamps, which are small labels with a node's state at an event. Each begins after its event, so that it
+ * covers neither the arrowhead nor the playhead.
+ * @param {DiagramLayout} layout
+ */
 function addStamps({ scene, chart, content, grid, viewport, cursor }) {
   for (const [index, { step, node, text }] of content.stamps.entries()) {
     const x = viewport.xOf(step);

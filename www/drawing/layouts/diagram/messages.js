@@ -64,7 +64,11 @@ function lineOf({ chart, viewport, grid, playheadX }, message) {
   return { message, from, to, points, length: lengthOf(points), target };
 }
 
-/** Keeps one of the lines that have the same outcome, and their ends in the same cells of a grid. @param {Line[]} lines @param {number} cell */
+/**
+ * Thins out lines that nearly coincide. Of the lines whose ends fall in the same grid cells and that are all lost or
+ * all not lost, only one is kept.
+ * @param {Line[]} lines @param {number} cell
+ */
 function thin(lines, cell) {
   // Numbers are much faster keys than strings.
   const cellOf = (/** @type {Point} */ { x, y }) => Math.round(x / cell) * CELLS + Math.round(y / cell);
@@ -111,7 +115,10 @@ function lookOf({ isLost, action }, spacing) {
   };
 }
 
-/** A pill in the colour of the message's period, or a dot if no pill fits. @param {DiagramLayout} layout @param {Line} line @param {boolean} isNext */
+/**
+ * Labels a message with a pill in the colour of its epoch (term, ballot or view), or with a dot if no pill fits.
+ * @param {DiagramLayout} layout @param {Line} line @param {boolean} isNext
+ */
 function addLabel({ scene, chart, viewport, playheadX, labelOf }, { message, from, to, points, target }, isNext) {
   const label = labelOf(message);
   if (!label) return;
@@ -123,7 +130,8 @@ function addLabel({ scene, chart, viewport, playheadX, labelOf }, { message, fro
     stroke: message.isLost ? "bad" : isFuture ? "soft" : "ink",
     fillOpacity: isFuture ? 0.5 : 1,
   };
-  // The backing hides the lines under a pale fill, and forms the ring of the next message.
+  // An opaque shape behind the label hides the lines under a translucent fill, and also forms the ring that marks the
+  // next message.
   const addBacking = (/** @type {Rect} */ rect) => {
     if (!isNext && !isFuture) return;
     const bounds = inflate(rect, isNext ? SIZES.ring : 0);

@@ -54,7 +54,7 @@ export function addRuler(layout) {
 }
 
 /**
- * A box with a tip below.
+ * Draws a pin on the ruler: a box with a tip that points down.
  * @param {DiagramLayout} layout @param {{x: number, y: number}} top @param {typeof RULER.note} size
  * @param {import("../../scene.js").Colour} fill
  */
@@ -65,7 +65,10 @@ function addPin({ scene, chart }, { x, y }, { w, h, tip, radius }, fill) {
   scene.placer.reserve(box);
 }
 
-/** Round times; where no time passes, round numbers of steps. @param {DiagramLayout} layout */
+/**
+ * Labels the ruler with round times or, where no simulated time passes, with round step numbers.
+ * @param {DiagramLayout} layout
+ */
 function addTicks({ scene, chart, viewport, t }) {
   const { first, last, times, xs } = viewport;
   /** @type {(x: number, text: string) => unknown} */
@@ -98,7 +101,8 @@ function addTicks({ scene, chart, viewport, t }) {
     if (isTimed) add(viewport.xOfTime(value), formatMs(value));
     else add(viewport.xOf(value), t("timeline.action", { index: value }));
   }
-  // A burst of steps may fill a long stretch without reaching a round time.
+  // Many steps in a short time may fill a long stretch without reaching a round time, so such stretches get extra
+  // labels.
   for (const [index, x] of isTimed ? xs.entries() : []) {
     if (scene.placer.isFree(rectAround({ x, y: RULER.labelY }, RULER.maxGap, 1))) add(x, formatMs(times[index]));
   }

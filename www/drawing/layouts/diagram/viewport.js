@@ -43,7 +43,11 @@ export class Viewport {
     this.#moveTo(Math.min(this.#anchor.step, run.length), this.#anchor.x);
   }
 
-  /** The position of a step, or of a fraction between two; outside the range, an estimate. @param {number} step */
+  /**
+   * Returns the x coordinate of a step, which may be fractional. Outside the range from `first` to `last`, the result
+   * is an estimate.
+   * @param {number} step
+   */
   xOf(step) {
     const known = clamp(step, this.first, this.last);
     const index = known - this.first;
@@ -55,12 +59,19 @@ export class Viewport {
     return this.xOf(this.first + indexAt(this.times, ms));
   }
 
-  /** The nearest step. @param {number} x */
+  /**
+   * Returns the step nearest to an x coordinate.
+   * @param {number} x
+   */
   stepAt(x) {
     return this.first + Math.round(indexAt(this.xs, x));
   }
 
-  /** The playhead leaves its step towards a neighbour as time passes. @param {number} step @param {number} nowMs */
+  /**
+   * Returns the x coordinate of the playhead, which moves from `step` towards the neighbouring step as the displayed
+   * time `nowMs` changes.
+   * @param {number} step @param {number} nowMs
+   */
   playheadX(step, nowMs) {
     if (step < this.first || step > this.last) return this.xOf(step);
     const [ms, x] = [this.times[step - this.first], this.xOf(step)];
@@ -110,7 +121,10 @@ export class Viewport {
     return Math.max(this.spacing, this.#widthOfTime(this.#run.msOf(step) - this.#run.msOf(step - 1)));
   }
 
-  /** Spreads a short run over the width. A run that outgrows the width gets half, so that the scale seldom changes. */
+  /**
+   * Zooms so that a short run fills the width. When the run outgrows the width, it is zoomed to half the width, so that
+   * the scale seldom changes.
+   */
   #fitShortRun() {
     const isFitted = this.#fittedWidth === this.width;
     if (this.#fittedWidth === null || (isFitted && this.#zoom === 1)) return;

@@ -39,7 +39,10 @@ export class LaneChart extends Plot {
     this.scene = scene;
   }
 
-  /** A lifeline. Its label is the lane's name, before the start. @param {Item & {v: number, from?: number, to?: number}} item */
+  /**
+   * Draws a lane's lifeline. The item's label is the lane's name, and is placed before the start of the line.
+   * @param {Item & {v: number, from?: number, to?: number}} item
+   */
   lane(item) {
     const { v, from = this.start, to = this.end, style } = item;
     const points = [this.point(from, v), this.point(to, v)];
@@ -73,7 +76,10 @@ export class LaneChart extends Plot {
     return rect;
   }
 
-  /** The path of a message. One to its own sender arches over the lane. @param {Point} from @param {Point} to */
+  /**
+   * Returns the path of a message. A message from a node to itself arches over the lane.
+   * @param {Point} from @param {Point} to
+   */
   route(from, to, archHeight = this.fontSize) {
     if (this.v(from) !== this.v(to)) return [from, to];
     return curve(from, this.point(this.u(between(from, to, 0.5)), this.v(from) - 2 * archHeight), to);
@@ -167,7 +173,8 @@ export class LaneChart extends Plot {
   }
 
   /**
-   * Candidate centres for the label of a path. Those on a lane come last, because a label there seems to be the lane's.
+   * Returns candidate centres for the label of a path. Centres on a lane come last, because a label there seems to
+   * belong to the lane.
    * @param {Point[]} points
    * @param {Size} size
    */

@@ -52,7 +52,10 @@ export class Plot {
   /** A rectangle along a lane. @type {(from: number, to: number, v: number, thickness: number) => Rect} */
   band = (from, to, v, thickness) => this.area(from, to, [v - thickness / 2, v + thickness / 2]);
 
-  /** A label's centre, moved across the lanes until the label is inside the plot. @type {(u: number, v: number, size: Size) => Point} */
+  /**
+   * Returns a centre for a label, shifted across the lanes as far as needed to keep the label inside the plot.
+   * @type {(u: number, v: number, size: Size) => Point}
+   */
   inside = (u, v, size) => {
     const half = this.across(size) / 2 + LANES.labelGap;
     return this.point(u, clamp(v, this.minV + half, this.maxV - half));

@@ -1,5 +1,5 @@
-// Cards in a line, joined by arrows, below the node that stands apart. The line is a row, a column on a phone, or is
-// folded into a U if its cards then show more.
+// Lays out a chain of nodes as cards joined by arrows, below the one node (tier 0) that is not part of the chain. The
+// chain is a row, or a column on a phone, or is folded into a U if its cards then show more.
 
 import { centreOf, clamp, range, rectAround } from "../../geometry.js";
 import { cardHeight, linesNeeded } from "../../parts/card-size.js";
@@ -40,7 +40,11 @@ function layout(space) {
   return addCardFigure(context, { router: lineRouter(context, line) });
 }
 
-/** The font shrinks before the line folds, and the line folds before cards lose parts. @param {Space} space @returns {Line | null} */
+/**
+ * Chooses the first layout of the chain that fits. It tries smaller fonts first, then folding the chain, and only then
+ * dropping lines from the cards.
+ * @param {Space} space @returns {Line | null}
+ */
 function placeLine(space) {
   const { tiles } = space.figure;
   const chain = tiles.filter(({ tier }) => tier > 0).map(({ node }) => node);
@@ -57,10 +61,17 @@ function placeLine(space) {
   });
 }
 
-/** Only at the smallest font may an arrow be too short for a label. @type {(fontSizes: number[], em: number) => number} */
+/**
+ * Returns the minimum length of the arrow between two cards. It leaves room for a label, except at the smallest font
+ * size.
+ * @type {(fontSizes: number[], em: number) => number}
+ */
 const minArrowLength = (fontSizes, em) => (em === fontSizes.at(-1) ? GAP.minX : GAP.label) * em;
 
-/** Cards narrow first, so that a label fits between them. @type {(width: number, columns: number, em: number) => number} */
+/**
+ * Returns the width of a card. Cards become narrower before the gaps do, so that a label fits between them.
+ * @type {(width: number, columns: number, em: number) => number}
+ */
 function cardWidth(width, columns, em) {
   const gap = 2 * GAP.minX * em;
   return clamp((width + gap) / columns - gap, LINE.minWidthEm * em, CARD.flatWidthEm * em);
@@ -99,7 +110,10 @@ function inRow(space, { em, lines, chain, apart }) {
   return { form: "row", em, tiles, clients, bounds, border, namesEnds, corridor: (border ?? gapTop) + 1.2 * em };
 }
 
-/** Seats each client at the height `y`, as near as possible to its node. @param {Space} space @param {Placement} placement @param {number} y */
+/**
+ * Places each client at the height `y`, as near as possible to the node that it talks to.
+ * @param {Space} space @param {Placement} placement @param {number} y
+ */
 function seatInRow(space, placement, y) {
   const { width, height } = space;
   const { seat, margin } = CLIENT;
@@ -119,7 +133,11 @@ function seatInRow(space, placement, y) {
   return seatClients(space, placement, { obstacles, discsFor });
 }
 
-/** The clients stand on the left if each has a gap between two cards. @type {Form} */
+/**
+ * Lays out the chain as a column. The clients are placed on its left if there is a gap between two cards for each of
+ * them.
+ * @type {Form}
+ */
 function inColumn(space, { em, lines, chain, apart }) {
   const { sideClient } = LINE;
   const hasSideClients = apart && space.clients.length <= Math.min(sideClient.max, chain.length);
@@ -152,7 +170,11 @@ function inColumn(space, { em, lines, chain, apart }) {
   return { form: "column", em, tiles, clients, bounds, border, namesEnds: true, corridor: (x + w / 2 + right) / 2 };
 }
 
-/** A wide stage leaves space for labels between the clients and the ends of the line. @param {Space} space */
+/**
+ * Returns the bounds of a folded chain. On a wide stage they leave space for labels between the clients and the ends of
+ * the chain.
+ * @param {Space} space
+ */
 function foldBounds({ bounds, clients }) {
   const gap = clients.length > 0 ? clamp(bounds.w - LINE.fold.minWidth, 0, LINE.fold.clientGap) : 0;
   return { ...bounds, x: bounds.x + gap, w: bounds.w - gap };

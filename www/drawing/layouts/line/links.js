@@ -1,4 +1,5 @@
-// The marks of a line: the arrows to successors, the names of the ends, and the border below the node apart.
+// Draws the marks of a chain of cards: the arrows to successors, the names of the two ends, and the border below the
+// node that is not part of the chain.
 
 import { angleOf, centreOf, distance, inflate, nearestPoint, polar } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
@@ -39,7 +40,10 @@ function blockArrow([start, tip], em) {
   return [...side(angle + Math.PI / 2), tip, ...side(angle - Math.PI / 2).reverse()];
 }
 
-/** A path around the nodes that have left the line. @type {(context: Context, line: Line, a: Rect, b: Rect) => Point[]} */
+/**
+ * Returns a path that bypasses the nodes that have been removed from the chain.
+ * @type {(context: Context, line: Line, a: Rect, b: Rect) => Point[]}
+ */
 function bypass({ isNarrow, em }, { form, corridor }, a, b) {
   const level = { row: b.y + b.h + LINE.bypassEm * em, column: b.x - LINE.bypassEm * em, folded: corridor }[form];
   /** @type {(card: Rect, other: Rect) => Point[]} */
@@ -50,7 +54,10 @@ function bypass({ isNarrow, em }, { form, corridor }, a, b) {
   return [...exit(a, b), ...exit(b, a).reverse()];
 }
 
-/** The names stand below a row, and on the right of a column. @param {Context} context */
+/**
+ * Labels the ends of the chain: below the cards if they form a row, and on their right if they form a column.
+ * @param {Context} context
+ */
 export function addEnds({ scene, figure, tiles, em, small, isNarrow }) {
   const { gap, titleEm } = LINE.ends;
   partOf(figure, "order")?.members.forEach(({ node, text: title, note }, index) => {

@@ -1,4 +1,5 @@
-// Routes in a line. A message to a neighbour follows the arrow between the two, and most others follow the corridor.
+// Routes messages in a chain of cards. A message to a neighbour follows the arrow between the two cards, and most
+// others follow the corridor, a strip kept free beside the cards.
 
 import { CLIENT_BASE } from "../../../core/types.js";
 import { centreOf, clamp, curve, distance, nearestPoint } from "../../geometry.js";
@@ -61,10 +62,16 @@ function joinExits(exitOf, from, to) {
   return roundCorners(distinct, ROUTE.cornerRadius);
 }
 
-/** The corners from a card's edge to a point beside the card. @type {(card: Rect, point: Point) => Point[]} */
+/**
+ * Returns the waypoints from a card's edge to a point beside the card.
+ * @type {(card: Rect, point: Point) => Point[]}
+ */
 export const cardExit = (card, point) => [nearestPoint(card, point), point];
 
-/** The corners from a client, past its texts, to the height `y`. @type {(context: Context, port: number, y: number) => Point[]} */
+/**
+ * Returns the waypoints from a client, past its texts, to the height `y`.
+ * @type {(context: Context, port: number, y: number) => Point[]}
+ */
 function clientExit({ clients, width }, port, y) {
   const box = clients[port - CLIENT_BASE];
   const [disc, centre] = [discOf(box), centreOf(box)];
@@ -78,18 +85,28 @@ function clientExit({ clients, width }, port, y) {
   ];
 }
 
-/** The corners from a client at the bottom of a phone to `x`. @type {(context: Context, client: number, x: number) => Point[]} */
+/**
+ * Returns the waypoints from a client at the bottom of a narrow stage to the coordinate `x`.
+ * @type {(context: Context, client: number, x: number) => Point[]}
+ */
 function bottomExit({ clients, bounds }, client, x) {
   const y = bounds.y + bounds.h + LINE.trackGap;
   return [...cardExit(clients[client], { x: discOf(clients[client]).x, y }), { x, y }];
 }
 
-/** Each client, and each direction between nodes, has its own track in the corridor. @param {number} from @param {number} to */
+/**
+ * Returns a route's sideways offset in the corridor, which keeps the routes of different clients, and the two
+ * directions between nodes, apart.
+ * @param {number} from @param {number} to
+ */
 const trackOf = (from, to) =>
   LINE.trackGap *
   (Math.max(from, to) >= CLIENT_BASE ? ((Math.max(from, to) - CLIENT_BASE) % 3) - 1 : Math.sign(to - from) / 2);
 
-/** The path between a client of the left column and the node apart. @type {(context: Context, from: number, to: number) => Point[]} */
+/**
+ * Returns the path between a client in the left column and the node that is not part of the chain.
+ * @type {(context: Context, from: number, to: number) => Point[]}
+ */
 function pathToApart(context, from, to) {
   const card = context.tiles[Math.min(from, to)];
   const exit = clientExit(context, Math.max(from, to), centreOf(card).y + trackOf(from, to));
@@ -139,14 +156,17 @@ function arch(a, b, em) {
   return curve(...bent(start, end, -2 * LINE.archEm * em));
 }
 
-/** Clients have the left side of the column, and nodes the right side. @type {PathFinder} */
+/**
+ * Finds a path when the cards form a column. Routes of clients run on its left, and routes between nodes on its right.
+ * @type {PathFinder}
+ */
 function pathInColumn(context, { chain, corridor, border = 0 }, from, to) {
   // A short column leaves enough space for curves.
   if (!border && chain.length <= 3) return null;
   const { tiles, clients, bounds, em } = context;
   const index = Math.max(from, to) - CLIENT_BASE;
   if (index < 0) {
-    // The routes of the node apart pass outside the name of the first end.
+    // Routes of the node outside the chain run further out, to clear the label of the chain's first end.
     const x = corridor + (chain.includes(from) && chain.includes(to) ? 0.5 : 3) * LINE.trackGap + trackOf(from, to);
     const exitOf = (/** @type {number} */ node) => {
       const shift = trackOf(from, to) * (node === Math.max(from, to) ? 1 : -1);
@@ -164,7 +184,10 @@ function pathInColumn(context, { chain, corridor, border = 0 }, from, to) {
   return joinExits((port) => (port === node ? cardExit(card, { x, y }) : exit), from, to);
 }
 
-/** The corridor runs between the two halves of the line. @type {PathFinder} */
+/**
+ * Finds a path when the chain is folded into a U, with the corridor between its two halves.
+ * @type {PathFinder}
+ */
 function pathInFold(context, { chain, corridor }, from, to) {
   const { tiles, isNarrow } = context;
   const track = trackOf(from, to);
@@ -172,7 +195,7 @@ function pathInFold(context, { chain, corridor }, from, to) {
   /** @param {number} port */
   const verticalExit = (port) => {
     const card = tiles[port];
-    // The middle of a card's edge is left to the arrow at the fold.
+    // The middle of a card's edge is kept free for the arrow at the bend of the U.
     if (card) return cardExit(card, { x: level, y: card.y + (chain.includes(port) ? card.h / 5 + track : card.h) });
     return bottomExit(context, port - CLIENT_BASE, level);
   };
@@ -181,7 +204,7 @@ function pathInFold(context, { chain, corridor }, from, to) {
     const card = tiles[port];
     if (!card) return clientExit(context, port, level);
     if (chain.includes(port)) return cardExit(card, { x: card.x + card.w / 3 + track, y: level });
-    // The node apart reaches the corridor between the first two cards, away from the clients' routes.
+    // The node outside the chain reaches the corridor between the first two cards, away from the clients' routes.
     const x = Math.max(card.x, tiles[chain[0]].x + tiles[chain[0]].w) + 2 * LINE.trackGap;
     return cardExit(card, { x: x + track, y: level });
   };

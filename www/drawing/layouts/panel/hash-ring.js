@@ -48,7 +48,7 @@ export function addHashRing(context, ring, box) {
   const { scene } = context;
   const dial = dialOf(context, ring, box);
   scene.group({ key: "ring", motion: "none" }, () => {
-    // Routes across the ring recede behind the keys.
+    // A translucent disc fades the routes that cross the ring, so that the keys stay readable.
     scene.circle(dial.centre, dial.radius, { fill: "bg", opacity: 0.7 });
     addBand(context, dial);
     addTicks(context, dial);
@@ -84,7 +84,10 @@ function addBand({ scene }, dial) {
   });
 }
 
-/** A member's disc replaces the text of its tick. @param {Context} context @param {Dial} dial */
+/**
+ * Labels the ticks of the ring. Where a member sits on a tick, its disc is drawn instead of the tick's text.
+ * @param {Context} context @param {Dial} dial
+ */
 function addTicks({ scene, frame, measurer, small: size }, { ticks, members, radius, memberRadius, point }) {
   const maxWidth = Math.min(2 * HASH_RING.halfBandEm * size, (2 * Math.PI * radius) / ticks.length - 4);
   ticks.forEach(({ text }, tick) => {
@@ -109,11 +112,14 @@ function addTicks({ scene, frame, measurer, small: size }, { ticks, members, rad
   });
 }
 
-/** A dot on the band, a label further inside, and an arrow to the owner. @type {(context: Context, dial: Dial, key: Key, id: string) => void} */
+/**
+ * Draws a key: a dot on the ring, a label further inside, and an arrow to the key's owner.
+ * @type {(context: Context, dial: Dial, key: Key, id: string) => void}
+ */
 function addKey({ scene, em, small }, dial, { text, tick, colour, isMoved }, key) {
   const { members, ticks, isLarge } = dial;
   const ticksToOwner = Math.min(...members.map((member) => (member.tick - tick + ticks.length) % ticks.length));
-  // Directly before its owner, a key keeps clear of the owner's disc.
+  // A key directly before its owner is shifted back, to keep clear of the owner's disc.
   const position = tick - (ticksToOwner === 0 ? 0.85 : 0.5);
   const dot = dial.point(position, dial.inner);
   const size = isLarge ? (isMoved ? 1.15 : 1) * em : small;
@@ -145,7 +151,11 @@ function addKey({ scene, em, small }, dial, { text, tick, colour, isMoved }, key
   });
 }
 
-/** The count of moved keys stands in the middle, or else outside with the former owner. @param {Context} context @param {Dial} dial */
+/**
+ * Shows the number of moved keys: in the middle of the ring if it fits, and otherwise outside with the name of the
+ * former owner.
+ * @param {Context} context @param {Dial} dial
+ */
 function addSummary({ scene, em, small }, dial) {
   const { title, note, ticks, centre, radius } = dial;
   const shifts = [0, 1, -1, 2, -2].map((shift) => shift * small);

@@ -31,7 +31,7 @@ export function addMatrix(context, { id, columns, rows, truth }, box) {
       addTexts(context, heading, inflate(left, 0, -MATRIX.padding), bold);
       cells.forEach((cell, column) => {
         const style = cellStyle(cell);
-        // Beside a disagreement, the cells on which all nodes agree recede.
+        // If the nodes disagree somewhere, the cells on which they all agree are faded.
         if (hasNews && cell.colour === 0) [style.stroke, style.colour] = ["line", "soft"];
         scene.group({ key: `${id}.${row}.${column}`, role: "belief" }, () => {
           scene.rect(cellBox(left, column), style);

@@ -1,5 +1,5 @@
-// The ring that the nodes themselves form. The journey of a node's token is an arc in the node's colour: on the ring and
-// with a bar if the token was stopped, and otherwise outside the ring. Messages pass inside.
+// Draws nodes that form a ring. The path that a node's token has travelled is an arc in the node's colour. The arc lies
+// on the ring and ends in a bar if the token was stopped, and otherwise lies outside the ring. Messages pass inside.
 
 import { arc, centreOf, clamp, polar, range } from "../../geometry.js";
 import { LAYER, periodColour } from "../../scene.js";
@@ -16,7 +16,10 @@ import { addDiscFigure, clockAngle, discsOn } from "./discs.js";
 
 /** The fraction of a hop that is drawn at each end of a gap. */
 const STUB = 0.3;
-/** Bends of routes, in radii. The sides of a triangle are far from the ring without bending inwards. */
+/**
+ * How far routes bend, in radii of the ring. With three nodes, straight routes are already far from the ring, so they
+ * need not bend much.
+ */
 const BENDS = { usual: { next: 0.3, previous: -0.75 }, triangle: { next: -0.15, previous: -0.25 }, other: 0.15 };
 
 /** @param {Space} space @param {NodeRing} ring */
@@ -84,7 +87,10 @@ function addJourney(
   scene.path(head, { closed: true, fill, stroke: "ink", lineWidth: NODE_RING.outline });
 }
 
-/** The label stands on the last hop of a stopped journey, and on the first hop of any other. @type {typeof addJourney} */
+/**
+ * Labels the path of a token: on its last hop if the token was stopped, and otherwise on its first hop.
+ * @type {typeof addJourney}
+ */
 function addJourneyLabel({ moving, frame, bounds, count, small }, journey, { centre, radius }) {
   const { from, hops, gaps, isStopped, text, note, colour } = journey;
   // The middle of a hop may be a gap, or lie on the line of a partition.

@@ -47,7 +47,7 @@ function layoutMatrix(space, matrix) {
   const minWidth = Math.min(bounds.w / 2, column.word * columns);
   const w = isNarrow ? bounds.w : clamp(PANEL.widthShare * bounds.w, minWidth, column.max * columns);
   const maxHeight = bounds.h - (isNarrow && count > STAGE.slide.nodes ? PANEL.narrowCardsHeight : 0);
-  // On a short phone the matrix yields, because the messages between the cards need the space.
+  // On a short phone screen the matrix shrinks, because the messages between the cards need the space.
   const narrowHeight = clamp(bounds.h - MATRIX.narrowCardsHeight, row.short * rows, row.narrow * rows);
   const h = Math.min(maxHeight, isNarrow ? narrowHeight : row.max * (count + 1));
   const placement = w >= column.min * columns && h >= row.min * rows && besideCircle(space, { w, h });
@@ -61,7 +61,8 @@ function layoutMatrix(space, matrix) {
 function layoutHashRing(space, ring) {
   const placement = (space.isNarrow ? belowRing(space) : aroundRing(space)) ?? ringBesideCircle(space);
   if (!placement) return null;
-  // Positions allow for full tables, so that no card moves. A card is only as high as its present rows.
+  // Positions are computed for full tables, so that no card moves as its table fills. Each card is drawn only as high
+  // as its current rows.
   const tiles = space.figure.tiles.map(withoutEmptyRows);
   const boxes = placement.tiles.map((box, node) => ({
     ...box,
@@ -89,7 +90,11 @@ function ringBesideCircle(space) {
   return h < HASH_RING.minSize ? null : besideCircle(space, { w: isNarrow ? bounds.w : h, h });
 }
 
-/** Three or four cards in two rows leave a phone's ring more space than a circle does. @param {Space} space @returns {WithPanel} */
+/**
+ * Places three or four cards in two rows below the ring. On a phone, this leaves more space for the ring than a circle
+ * of cards does.
+ * @param {Space} space @returns {WithPanel}
+ */
 function belowRing({ figure, count, bounds, fontSizes }) {
   const { cardEm, gapEm, minColumnGapEm } = HASH_RING.below;
   const [em, lines] = [fontSizes[1] ?? fontSizes[0], linesNeeded(figure.tiles)];
@@ -105,7 +110,11 @@ function belowRing({ figure, count, bounds, fontSizes }) {
   return { em, tiles, panel, bounds: rest };
 }
 
-/** The ring has the middle of the stage if the clients fit between the cards on the left. @param {Space} space */
+/**
+ * Places the cards on both sides of the ring. The ring is centred on the stage if the clients fit between the cards on
+ * the left.
+ * @param {Space} space
+ */
 function aroundRing(space) {
   const { figure, bounds, width, fontSizes } = space;
   const needed = linesNeeded(figure.tiles);
@@ -117,7 +126,8 @@ function aroundRing(space) {
 }
 
 /**
- * A node's position on the ring is unknown until the node joins, so the cards cannot follow the ring's order.
+ * Places the cards in two columns beside the ring. They cannot follow the ring's order, because a node's position on
+ * the ring is unknown until it joins.
  * @type {(space: Space, variant: {area: Rect, em: number, lines: number}) => WithPanel}
  */
 function inTwoColumns({ figure, clients }, { area, em, lines }) {

@@ -49,13 +49,16 @@ function subtree(edge, edges, afterLevel = 0) {
   return [edge, ...children.flatMap((child) => subtree(child, others))];
 }
 
-/** If not all levels fit, the latest are shown. @type {(context: Context, tree: Tree, panel: Rect) => void} */
+/**
+ * Draws the tree in a panel. If not all levels fit, the latest are shown.
+ * @type {(context: Context, tree: Tree, panel: Rect) => void}
+ */
 function addTree(context, { levels, edges, rootLabel }, panel) {
   const { scene, em, small, count, t } = context;
   const shown = levels.slice(-Math.floor(panel.h / TREE.minLevelHeight));
   const firstLevel = levels.length - shown.length + 1;
   const roots = edges.filter(({ from, to }) => from === to);
-  // An edge descends from no root if its sender has lost the value.
+  // Start from every edge, not only the roots: an edge is unreachable from the roots if its sender has lost the value.
   const leaves = [...new Set([...roots, ...edges].flatMap((edge) => subtree(edge, edges)))];
   const headingWidth = TREE.headingEm[panel.w > TREE.wideFrom ? "wide" : "narrow"] * em;
   const [pitch, h] = [(panel.w - headingWidth - 2 * TREE.gap) / count, panel.h / Math.max(LEVELS_MIN, shown.length)];
@@ -93,7 +96,8 @@ function addTree(context, { levels, edges, rootLabel }, panel) {
 }
 
 /**
- * An arrow leads to a newly informed node, and a dotted line to a repeated node.
+ * Draws one level of the tree. An arrow leads to each newly informed node, and a dotted line to each node repeated from
+ * the level before.
  * @type {(context: Context, reached: Edge[], level: number, grid: Grid) => void}
  */
 function addLevel({ scene, frame, minFontSize }, reached, level, { firstLevel, radius, pointOf }) {

@@ -70,7 +70,11 @@ function detailBox({ block, bounds, margin, em }) {
   return { x: block.x + block.w + gap, y: centreOf(bounds).y - h / 2, w: margin - gap, h };
 }
 
-/** Enlarges the log that a callout is about, or else the log in focus, or else the longest of a running node. @param {RowsContext} context @returns {Brace | undefined} */
+/**
+ * Draws the detail view, which enlarges a few entries of one log: the log that a callout is about, or else the log in
+ * focus, or else the longest log of a running node.
+ * @param {RowsContext} context @returns {Brace | undefined}
+ */
 export function addDetail(context) {
   const { scene, frame, rows, callouts, indexName, small: size, em, t } = context;
   const { entries: count, titleEm, arcsEm, entryEm, padding } = ROWS_DETAIL;
@@ -114,7 +118,10 @@ export function addDetail(context) {
   });
 }
 
-/** The brace spans the callout's entry and the chain of neighbours whose arcs lead there. @type {(context: RowsContext, callout: Callout, columns: Column[], bottom: number) => Brace} */
+/**
+ * Draws a brace under the callout's entry and the consecutive entries after it whose arcs lead back to that entry.
+ * @type {(context: RowsContext, callout: Callout, columns: Column[], bottom: number) => Brace}
+ */
 function addBrace({ scene, rows }, callout, columns, bottom) {
   const [first, ...later] = columns.filter(({ last }) => last >= (callout.index ?? 0));
   const links = rows[callout.node].arcs?.links ?? [];

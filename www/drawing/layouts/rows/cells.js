@@ -1,4 +1,5 @@
-// The contents of one column of one log: an entry, an entry with its replacement, or a fold.
+// Draws one column of one log: an entry, an entry with its replacement, or a fold (several entries collapsed into one
+// column).
 
 import { centreOf, inflate } from "../../geometry.js";
 import { addCell } from "../../parts/cell.js";
@@ -39,7 +40,11 @@ export function addSingle(context, entries, box, labelling) {
   scene.group({ key: `${lost.id} arrow` }, () => scene.path(points, { stroke: "bad", lineWidth: 2, arrow: true }));
 }
 
-/** A long value is shortened, then wrapped, and then loses its beginning. @type {(context: RowsContext, entry: Entry, maxWidth: number, capacity: number) => string[]} */
+/**
+ * Returns the lines of an entry's value. A value that does not fit is replaced by a shorter form, or else wrapped, or
+ * else cut off at its beginning.
+ * @type {(context: RowsContext, entry: Entry, maxWidth: number, capacity: number) => string[]}
+ */
 function valueLines({ measurer, small: size }, { text, shorter, state, isNoOp }, maxWidth, capacity) {
   const font = { size, weight: state === "missing" ? 400 : 700 };
   const fit = (/** @type {string[]} */ lines) =>
@@ -51,8 +56,8 @@ function valueLines({ measurer, small: size }, { text, shorter, state, isNoOp },
 }
 
 /**
- * An entry shows its value, and notes in the remaining lines. A period appears as a bare number only if no entry
- * shows a value, with which the number could be confused.
+ * Returns an entry's lines of text: its value, and notes in the remaining lines. The epoch appears as a bare number
+ * only if no entry shows a value, with which the number could be confused.
  * @type {(context: RowsContext, entry: Entry, box: Rect, labelling: Labelling) => {values: string[], notes: string[]}}
  */
 function linesOf(context, entry, box, labelling) {
@@ -65,7 +70,7 @@ function linesOf(context, entry, box, labelling) {
   const wrapped = entry.noteLines.flatMap((line) => (fits(line) ? line : measurer.wrap(line, { size }, maxWidth)));
   const own =
     wrapped.every(fits) && values.length + wrapped.length <= capacity ? wrapped : entry.noteLines.filter(fits);
-  // In many rows of small cells, the colour alone shows the period.
+  // With many rows of small cells, only the colour shows an entry's epoch.
   const isCrowded =
     context.hasManyRows && !entry.isNoOp && values.length > 0 && box.w < ROWS_ENTRY.largeEm * size - CELL.padding;
   const periods = labelling === "both" && entry.colour > 0 && !isCrowded ? periodTexts(context, entry.colour) : [];
@@ -87,7 +92,7 @@ function addEntry(context, entry, box, labelling) {
   const isMissing = entry.state === "missing";
   const weight = isMissing ? 400 : 700;
   const free = box.h - notes.length * noteHeight;
-  // A shortened value stays small, or it would outshine the whole values beside it.
+  // A shortened value keeps the small font, or it would stand out more than the complete values beside it.
   const fits = (/** @type {number} */ size) =>
     free >= ROWS_ENTRY.valueHeightEm * size && measurer.width(entry.text, { size, weight }) <= maxWidth - CELL.gap;
   const scales = labelling === "periods" ? [] : isMissing ? [1] : ROWS_ENTRY.fontsEm;
@@ -108,8 +113,8 @@ function addEntry(context, entry, box, labelling) {
 }
 
 /**
- * A fold is drawn to scale, so that a conflict or the end of a short log stands at its index. Each state has a cell,
- * with a stripe for each period.
+ * Draws a fold (several entries collapsed into one column) to scale, so that a conflict or the end of a short log
+ * appears at its index. Each run of entries in one state is a cell, with a stripe for each epoch.
  * @param {RowsContext} context
  * @param {Entry[]} entries
  * @param {Rect & Span} box

@@ -1,5 +1,6 @@
-// The columns of aligned logs. If the entries do not fit, earlier ones are folded: first into one column for each span
-// in which no log changes its period or state, and then into fewer. A fold never crosses a mark.
+// Computes the columns of logs that are aligned by index. If the entries do not fit, earlier ones are collapsed into
+// "folds": first one column for each span in which no log changes its epoch or state, and then fewer columns. A fold
+// never crosses a mark such as the commit index.
 
 import { range, sum } from "../../geometry.js";
 import { ROWS_COLUMN } from "../../sizes/rows.js";
@@ -12,7 +13,7 @@ import { ROWS_COLUMN } from "../../sizes/rows.js";
  * @typedef {{x: number, w: number, min: Widths, good: Widths, max: number, isStill?: boolean}} Area with the widths of a column
  */
 
-/** An empty log already has this many columns. */
+/** The minimum number of columns, which even an empty log has. */
 const COLUMNS_MIN = 2;
 /** The number of latest entries that a folded log shows singly, if they fit. */
 const SINGLES = { max: 12, min: 5 };
@@ -67,7 +68,11 @@ function changesIn(log) {
     .map(({ last }) => last);
 }
 
-/** A slim fold is as narrow as a single entry. @type {(...inputs: Parameters<typeof logColumns>) => {spans: Span[], isSlim: boolean}} */
+/**
+ * Returns the spans of indexes that become columns, collapsing earlier entries until the columns fit. `isSlim` is true
+ * if a collapsed span must be as narrow as a single entry.
+ * @type {(...inputs: Parameters<typeof logColumns>) => {spans: Span[], isSlim: boolean}}
+ */
 function foldLogs(logs, boundaries, { w, min, good, isStill }, unfolded = { first: Infinity, last: 0 }) {
   const entries = logs.flat();
   const end = Math.max(isStill ? 1 : COLUMNS_MIN, ...boundaries, ...entries.map(({ last }) => last));
@@ -94,7 +99,8 @@ function foldLogs(logs, boundaries, { w, min, good, isStill }, unfolded = { firs
     const nearEnds = [...boundaries, ...changes].filter((last) => last >= plan.foldedTo && last <= end - SINGLES.min);
     if (nearEnds.length > 0) plan.foldedTo = Math.min(...nearEnds);
     if (unfolded.first < end) plan.unfoldedFrom = Math.max(unfolded.first, unfolded.last - Math.floor(w / min.single));
-    // Each further variant gives up more detail. The fold that the reader opened is the last to lose entries.
+    // Each of the following steps gives up more detail. The span that the reader expanded is the last to be collapsed
+    // again.
     while (plan.foldedTo < end - 1 && overflows(min)) plan.foldedTo++;
     while (changes.length > 0 && overflows(min)) changes.shift();
     plan.isSlim = overflows(min);

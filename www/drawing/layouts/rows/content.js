@@ -10,7 +10,10 @@ import { partOf, partsOf } from "../context.js";
  * @typedef {Content["rows"][number]} Row
  */
 
-/** From this many rows on, routes around the rows become a tangle, and repeated periods become noise. */
+/**
+ * The number of rows from which the layout is simplified, because routes around the rows would tangle and an epoch in
+ * every header would be clutter.
+ */
 const MANY_ROWS = { narrow: 7, wide: 8 };
 
 /** @param {Entry} entry */
@@ -31,14 +34,14 @@ export function contentOf(space) {
       node: tile.node,
       log: partOf(tile, "log"),
       entries: partOf(tile, "log")?.entries ?? [],
-      /** The value that the log amounts to, such as the text of a CRDT. */
+      /** The value that results from the log, such as the text of a CRDT. */
       result: partOf(tile, "table")?.rows.at(0),
       arcs: partsOf(figure, "arcs").find(({ node }) => node === tile.node),
     }));
   const { name = "", offset = 0 } = rows.find(({ log }) => log)?.log ?? {};
   return {
     rows,
-    /** A node without a log, such as Kafka's controller, has a card instead of a row. */
+    /** The node without a log, such as Kafka's controller, if there is one. It gets a card instead of a row. */
     controller,
     /** The word before an index, such as "slot". Without one, the columns have no headings. */
     indexName: name,

@@ -18,7 +18,10 @@ import { runsOf } from "./content.js";
 /** @param {Group} group @returns {import("../../scene.js").Colour} */
 const colourOf = ({ isBad, isOpen, index }) => (isBad ? "bad" : isOpen || index ? "client" : "append");
 
-/** One box for each run of neighbouring members, the highest first. @type {(context: RowsContext, group: Group) => Rect[]} */
+/**
+ * Returns one box for each run of adjacent rows that belong to a group, tallest first.
+ * @type {(context: RowsContext, group: Group) => Rect[]}
+ */
 const bandsOf = ({ rows, tiles }, { nodes }) =>
   runsOf(rows, ({ node }) => nodes.includes(node))
     .filter(([{ node }]) => nodes.includes(node))
@@ -34,7 +37,10 @@ export function bracePath(x, top, length, hasTip = true) {
   return [...half(top), ...half(top + length).reverse()];
 }
 
-/** The band of whole rows lies behind the rows, and the band of an index lies behind the entries. @param {RowsContext} context */
+/**
+ * Draws each group as a tinted band: behind whole rows, or behind the entries if the group is about one index.
+ * @param {RowsContext} context
+ */
 export function addBands(context) {
   const { scene, groups, columns, gap, isNarrow, margin, variant, hasResults, resultWidth } = context;
   for (const group of groups) {
@@ -54,7 +60,10 @@ export function addBands(context) {
   }
 }
 
-/** Joins the bands of a group, with dots past the other rows. @type {(context: RowsContext, bands: Rect[], stroke: import("../../scene.js").Colour) => void} */
+/**
+ * Draws a brace that joins the bands of a group. It is dotted where it passes rows outside the group.
+ * @type {(context: RowsContext, bands: Rect[], stroke: import("../../scene.js").Colour) => void}
+ */
 function addBrace({ scene }, bands, stroke) {
   const all = boundsOf(bands);
   const x = all.x + all.w + 2 * ROWS.brace;
@@ -69,7 +78,7 @@ function namePosition({ variant, block, tiles, rows, gap, headerWidth, em, isSti
   const { h } = tiles[rows[0].node];
   if (variant === "spread" && band.h > h) return { x: band.x + headerWidth / 2, y: band.y + h + gap / 2 };
   const right = band.x + band.w + 3 * ROWS.brace;
-  // In the footer, the name would seem to belong to the last row.
+  // Placed below all rows, the group's name would seem to belong to the last row.
   if (isStill && variant === "footer" && !column && band.y + band.h < block.y + block.h)
     return band.y === block.y ? { x: band.x + headerWidth / 2, y: band.y - em } : { x: band.x - em, y: band.y };
   if (variant === "footer")

@@ -75,7 +75,11 @@ function addColumnHeadings(context) {
   }
 }
 
-/** A mark's line is thin across a crashed or lagging node. A lagging node also gets a line at the index that it knows. @type {(context: RowsContext, mark: Mark & {id: string}) => void} */
+/**
+ * Draws the vertical line of a mark such as the commit index. The line is thin across a crashed or lagging node, and a
+ * lagging node also gets a line at the index that it knows.
+ * @type {(context: RowsContext, mark: Mark & {id: string}) => void}
+ */
 function addMarkLine(context, { id, index, state }) {
   const { scene, frame, rows, tiles, columns, block } = context;
   const style = {
@@ -106,7 +110,11 @@ function addMarkLine(context, { id, index, state }) {
   });
 }
 
-/** A mark's name touches its line and keeps off the next mark's line. Above instances of consensus, the name spans their columns. @type {(context: RowsContext, mark: Mark & {id: string}, next?: Mark) => Rect | undefined} */
+/**
+ * Labels a mark such as the commit index. The label touches the mark's line and avoids the next mark's line. If the
+ * columns are instances of consensus, the label spans them.
+ * @type {(context: RowsContext, mark: Mark & {id: string}, next?: Mark) => Rect | undefined}
+ */
 function addMarkName(context, { id, name, index, state }, next) {
   const { scene, measurer, instances, columns, block, margin, small, em } = context;
   const [edge, colour] = [edgeAfter(context, index), MARK_COLOURS[state]];
@@ -175,7 +183,8 @@ function addFoldControls(context) {
   });
   const h = Math.max(CARD.minButton, headingsHeight / 2);
   for (const { first, last, x, w, isUnfolded } of folds) {
-    // The last index survives unfolding, so the button keeps its key and the keyboard focus.
+    // The key uses the last index, which stays the same when the entries are expanded, so the button keeps the keyboard
+    // focus.
     const key = `fold ${last}`;
     const name = t("rows.fold", { range: spanText(context, { first, last }) });
     scene.controls.push({

@@ -1,4 +1,4 @@
-// The logs in their columns.
+// Draws the entries of the nodes' logs in their aligned columns.
 
 import { centreOf, clamp, inflate } from "../../geometry.js";
 import { addCell } from "../../parts/cell.js";
@@ -38,7 +38,11 @@ export function addLogs(context) {
   }
 }
 
-/** Logs of no-ops differ only in their periods, as in figure 7 of the Raft paper. @param {RowsContext} context */
+/**
+ * Returns true if the columns are narrow and the logs hold only no-ops. Such logs differ only in their epochs, as in
+ * figure 7 of the Raft paper.
+ * @param {RowsContext} context
+ */
 function hasOnlyNarrowNoOps({ rows, columns, small }) {
   const isNarrow = columns.some(({ w }) => w < ROWS_ENTRY.periodsBelowEm * small);
   return isNarrow && rows.every(({ entries }) => entries.every((entry) => entry.isNoOp || isFold(entry)));
@@ -70,7 +74,11 @@ function addEntries(context, { entries }, line, labelling) {
   }
 }
 
-/** Outlines the first entry that a log lacks although the entry is committed or in a hub's log. @type {(context: RowsContext, row: Row, line: Rect) => void} */
+/**
+ * Outlines the first entry that a log lacks although the entry is committed or is in the log of a hub (such as the
+ * leader).
+ * @type {(context: RowsContext, row: Row, line: Rect) => void}
+ */
 function addFirstGap(context, { entries }, line) {
   const { scene, rows, columns, marks, instances, small: size, t } = context;
   const isCommitted = (/** @type {Column} */ { last }) =>
@@ -83,7 +91,7 @@ function addFirstGap(context, { entries }, line) {
   if (!gap || instances || isFold(gap) || gap.w < ROWS_ENTRY.largeEm * size) return;
   // A missing entry already says why the log ends.
   if (entries.at(-1)?.state === "missing") return;
-  // A log that ends inside a fold has its last index written where the outline would be.
+  // If the log ends inside a collapsed column, its last index is written where the outline would be.
   if (gap.first > (entries.at(-1)?.last ?? 0) + 1) return;
   const box = cellBox(context, gap, line);
   scene.group({ key: `gap ${gap.first}`, role: "gap" }, () => {

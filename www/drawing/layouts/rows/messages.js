@@ -32,7 +32,8 @@ export function addRowMessages(context, network, barriers) {
 }
 
 /**
- * A label that is wider than the gutter takes a shorter text, then less padding, then more lines, and then a thin font.
+ * Fits a message's label into the gutter beside the rows, by trying a shorter text, then less padding, then more lines,
+ * and then a thin font.
  * @param {RowsContext} context
  * @param {Appearance} message
  * @returns {Partial<Appearance>}

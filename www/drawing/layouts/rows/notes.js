@@ -84,7 +84,8 @@ function pointerOf({ rows, tiles, columns, gap, hasResults }, { node, index }, l
 }
 
 /**
- * Without space on the right or between the rows, a partition's label stands in the gutter and yields to messages.
+ * Returns the placement options for a partition's label. Without space on the right or between the rows, the label goes
+ * in the gutter, where message labels take precedence.
  * @type {(context: RowsContext, start: Point, constraints: Constraints) => Partial<import("../../label-box.js").LabelRequest>}
  */
 export function partitionPlacement({ block, bounds, gap, em, variant, frame }, { y }, constraints) {
@@ -99,7 +100,11 @@ export function partitionPlacement({ block, bounds, gap, em, variant, frame }, {
   };
 }
 
-/** Lines between neighbours on different sides. They cross the routes, so that messages are seen to stop. @type {(context: RowsContext, sides: number[][]) => Point[][]} */
+/**
+ * Returns the lines between adjacent rows on different sides of a partition. The lines extend across the message
+ * routes, so that messages visibly stop at them.
+ * @type {(context: RowsContext, sides: number[][]) => Point[][]}
+ */
 export function partitionLines({ rows, tiles, controller, variant, block, bounds, margin, gap }, sides) {
   const sideOf = (/** @type {{node: number}} */ { node }) => sides.findIndex((side) => side.includes(node));
   const right = block.x + block.w + (variant === "controller" ? margin / 2 : CELL.gap);
@@ -107,7 +112,8 @@ export function partitionLines({ rows, tiles, controller, variant, block, bounds
     side: sideOf(run[0]),
     ...inflate(boundsOf(run.map(({ node }) => tiles[node])), gap / 2),
   }));
-  // Working links pass a single row or rows in the middle, so such rows are enclosed.
+  // A straight line beside a single row, or beside rows in the middle, would also cross working links, so such rows are
+  // enclosed instead.
   const [largest, second] = sides.toSorted((a, b) => b.length - a.length);
   if (
     largest.length > 1 &&

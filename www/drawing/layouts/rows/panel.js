@@ -16,9 +16,12 @@ import { isInConflict, spanText } from "./content.js";
  * @import { RowsContext } from "./rows.js"
  */
 
-/** Between more routes than this, no label finds a free position. */
+/** The maximum number of routes that labels try to avoid. With more, no label would find a free position. */
 const AVOIDED_MAX = 6;
-/** Joins the summary to its node's row and disc. @type {import("../../scene.js").Style} */
+/**
+ * The outline that visually links the summary of a node with that node's row and disc.
+ * @type {import("../../scene.js").Style}
+ */
 const HIGHLIGHT = { stroke: "append", lineWidth: 3, radius: CARD.radius };
 
 /** The row that the reader points at or has selected. @param {RowsContext} context */
@@ -102,7 +105,10 @@ function addDisc({ scene, frame, rows, count, small: size }, index, centre, radi
   });
 }
 
-/** The figure's tally, or else the votes of a candidate. @type {(context: RowsContext, box: Rect) => void} */
+/**
+ * Draws a vote count: the figure's own tally, or else the votes of a candidate.
+ * @type {(context: RowsContext, box: Rect) => void}
+ */
 function addCount(context, { x, y, w, h }) {
   const { scene, frame, figure, rows, small: size, t } = context;
   const candidate = rows.find(({ tile }) => tile.isCandidate);
@@ -158,7 +164,7 @@ function addSummary(context, { tile, node, log, entries }, box) {
     });
     const badges = [3, 2, 1].map((length) => view.badges.slice(0, length).join(" · "));
     scene.text(log?.summary || badges, line(1), { size: small, maxWidth });
-    // The last alternative of a status is the role, which the title already has.
+    // The shortest variant of a status is just the role, which the title already shows.
     const activity = status === "down" ? "" : [...tile.status.slice(0, -1), ""];
     scene.text(conflict ?? activity, line(2), { size: small, colour: conflict ? "bad" : "soft", maxWidth });
   });

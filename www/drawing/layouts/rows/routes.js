@@ -1,4 +1,4 @@
-// The routes of messages: along vertical trunks beside the rows, or straight across between two rows. A hub is a node
+// Routes messages along vertical lines beside the rows ("trunks"), or straight across between two rows. A hub is a node
 // that talks to all others, such as a leader.
 
 import { CLIENT_BASE } from "../../../core/types.js";
@@ -21,7 +21,10 @@ import { extentOf } from "./columns.js";
  * @typedef {1 | -1} Direction 1 at the sender and -1 at the receiver, which keeps the two directions apart
  */
 
-/** The order of the trunks, from the outside. Trunks between two nodes that are not hubs follow, half as far apart. */
+/**
+ * The order of the vertical routes beside the rows, outermost first. Routes between two nodes that are not hubs come
+ * after these, half as far apart.
+ */
 const TRUNKS = { client: 0, controller: 1, toHub: 2, fromHub: 3 };
 /** With more messages than this, labels on the trunks would hide the routes. */
 const SPILLING_MAX = 12;
@@ -31,14 +34,21 @@ const SENDER_SIDE = [0, 0.64];
 /** @type {(from: number, to: number, y: number) => Point[]} */
 const horizontal = (from, to, y) => [from, to].map((x) => ({ x, y }));
 
-/** A label stands in front of the receiver, or in front of the sender if the message goes to a hub. @param {RowsContext} context @returns {Router} */
+/**
+ * Returns a router for routes in the gutter beside the rows. A message's label is placed next to the receiver, or next
+ * to the sender if the message goes to a hub such as the leader.
+ * @param {RowsContext} context @returns {Router}
+ */
 export function gutterRouter(context) {
   const plan = planOf(context);
   const alongTrunks = trunkRouterFor(plan);
   return (from, to) => (isRow(plan, from) || isRow(plan, to) ? alongTrunks : directRouter(context))(from, to);
 }
 
-/** The inputs of the routes, which most steps leave unchanged. @param {RowsContext} context */
+/**
+ * Collects everything that the routes depend on. Most steps leave it unchanged.
+ * @param {RowsContext} context
+ */
 function planOf(context) {
   const { variant, bounds, block, margin, gap, tiles, clients, small, em, isNarrow } = context;
   const hubs = context.figure.tiles.map(({ isHub, isLeader }) => isHub || isLeader);
@@ -74,19 +84,27 @@ function trunkRouter(plan) {
   };
 }
 
-/** Routes between clients and the controller. A client below the controller counts as seated, which makes its route straight. @param {RowsContext} context */
+/**
+ * Returns a router for messages between clients and the controller. A client below the controller is marked `isSeated`,
+ * which makes its route straight.
+ * @param {RowsContext} context
+ */
 function directRouter(context) {
   const clients = context.clients.map((box) => ({ ...box, isSeated: context.variant === "controller" }));
   return curvedRouter({ ...context, clients });
 }
 
-/** The corners from an endpoint to a trunk. @type {(plan: Plan, end: number, trunk: Trunk, direction: Direction) => Point[]} */
+/**
+ * Returns the waypoints from a node or client to a vertical route beside the rows.
+ * @type {(plan: Plan, end: number, trunk: Trunk, direction: Direction) => Point[]}
+ */
 function branch(plan, end, trunk, direction) {
   if (end >= CLIENT_BASE) return clientBranch(plan, end, trunk, direction);
   const { hubs, tiles, controller, variant, block, gap, small, em } = plan;
   const { x, y, w, h } = tiles[end];
   if (end === controller) return trunk.isRight ? horizontal(x, trunk.x, y + em) : [{ x: trunk.x, y: y + h }];
-  // A row is high enough for one, two or three labels. The middle of three belongs to the controller.
+  // A row is high enough for one, two or three labels. With three, the middle position is for messages of the
+  // controller.
   const pitch = Math.max(MESSAGE_SIZE.minHeight, MESSAGE_SIZE.heightEm * small) + ROWS_ROUTE.labelGap;
   const capacity = Math.floor((h + gap) / pitch);
   const hasThree = capacity > 2 && controller >= 0 && variant !== "controller";
@@ -111,7 +129,10 @@ function clientBranch({ clients, block, isNarrow }, end, { x, isRight }, directi
   return [{ x: disc.x, y: edge }, ...horizontal(disc.x, x, edge + towardsRows * ROUTE.cornerRadius)];
 }
 
-/** On a narrow stage, the lower of two rows stands between the clients and the upper row. @type {(context: RowsContext, from: number, to: number) => import("../routes.js").Route} */
+/**
+ * Returns the route between a client and the upper of two rows. On a narrow stage it must pass around the lower row.
+ * @type {(context: RowsContext, from: number, to: number) => import("../routes.js").Route}
+ */
 function pastLowerRow({ clients, tiles: [upper, lower], em }, from, to) {
   const client = clients[Math.max(from, to) - CLIENT_BASE];
   const [start, edge, end] = [discOf(client).x, lower.x / 2, upper.x + 2 * em];
@@ -124,7 +145,11 @@ function pastLowerRow({ clients, tiles: [upper, lower], em }, from, to) {
   return from > to ? orthogonalRoute(corners, corners.length - 2) : orthogonalRoute(corners.reverse(), 0);
 }
 
-/** Routes straight between two rows: at an entry if all messages of the route are about that entry, or else clear of the entries. @param {RowsContext} context @returns {Router} */
+/**
+ * Returns a router for straight routes between two rows. A route lies at an entry if all its messages are about that
+ * entry, and otherwise clear of the entries.
+ * @param {RowsContext} context @returns {Router}
+ */
 export function facingRouter(context) {
   const { frame, figure, tiles, columns, block, headerWidth, em } = context;
   const flights = flightsAt(frame.messages, Infinity);

@@ -18,7 +18,8 @@ import { partOf } from "../context.js";
  */
 
 /**
- * A result stands beside its log, or else below. If the columns are instances of consensus, the result stands below the header.
+ * Divides a row into the areas of its header, its log and the log's result. The result is beside the log, or else below
+ * it. If the columns are instances of consensus, the result is below the header.
  * @param {RowsContext} context
  * @param {Row} row
  * @returns {{header: Rect, log: Rect, result?: Rect}} no box for the result in a low, narrow row
@@ -56,7 +57,11 @@ export function addRows(context) {
   }
 }
 
-/** Moves a result into its row's header, as the status. The outcome of instances becomes the chip, which survives a crash. @type {(context: RowsContext, tile: Tile, result: Result) => Tile} */
+/**
+ * Returns the tile with the log's result moved into the header as its status. If the columns are instances of
+ * consensus, the outcome goes into the header's chip instead, which stays visible after a crash.
+ * @type {(context: RowsContext, tile: Tile, result: Result) => Tile}
+ */
 const withResult = ({ instances, measurer, headerWidth, small: size }, tile, { text, note, shorter }) =>
   instances
     ? { ...tile, chip: { kind: "text", texts: [text], colour: 0 } }
@@ -70,7 +75,11 @@ const withResult = ({ instances, measurer, headerWidth, small: size }, tile, { t
         ],
       };
 
-/** A header omits a period that the controller, or the leader of many rows, already shows. @type {(context: RowsContext, tile: Tile, box: Rect, outcome?: Result["outcome"]) => void} */
+/**
+ * Draws a row's header. It omits the epoch if the controller's card, or among many rows the leader's header, already
+ * shows it.
+ * @type {(context: RowsContext, tile: Tile, box: Rect, outcome?: Result["outcome"]) => void}
+ */
 function addRowHeader(context, tile, box, outcome) {
   const { frame, controller, hasManyRows, leaderPeriod, variant, isNarrow, em } = context;
   const { period, role } = frame.nodes[tile.node].view;
@@ -100,7 +109,11 @@ function addRowHeader(context, tile, box, outcome) {
   );
 }
 
-/** All results have one font size, as large as fits. A long text shows its end. @type {(context: RowsContext, tile: Tile, result: Result, box: Rect) => void} */
+/**
+ * Draws the value that results from a log. All rows use the same font size, as large as fits. A text that is too long
+ * is cut off at its beginning.
+ * @type {(context: RowsContext, tile: Tile, result: Result, box: Rect) => void}
+ */
 function addResult(context, { node, editor }, result, box) {
   const { scene, measurer, rows, resultWidth, instances, small, em } = context;
   const inner = inflate(box, -CELL.radius);

@@ -1,4 +1,5 @@
-// The quorum that a row's node is collecting. Rows have no space for its discs, so one tally stands outside them.
+// Shows the votes that a node is collecting for a quorum. A row has no space for a disc per vote, so the votes of one
+// node are drawn outside the rows.
 
 import { centreOf, overlaps } from "../../geometry.js";
 import { addTally } from "../../parts/tally.js";
@@ -10,7 +11,10 @@ import { partOf } from "../context.js";
  * @import { RowsContext } from "./rows.js"
  */
 
-/** Beside the node's row, below the detail view, or in the footer. @type {(context: RowsContext, node: number) => Rect} */
+/**
+ * Returns the box for a node's vote count: beside the node's row, below the detail view, or in the footer.
+ * @type {(context: RowsContext, node: number) => Rect}
+ */
 function tallyBox({ variant, block, bounds, margin, tiles, small }, node) {
   const { gap, heightEm, widthEm } = ROWS_TALLY;
   const [h, bottom] = [heightEm * small, bounds.y + bounds.h];
@@ -21,11 +25,15 @@ function tallyBox({ variant, block, bounds, margin, tiles, small }, node) {
   return { x: block.x, y, w: Math.min(block.w, widthEm * small), h };
 }
 
-/** Shows the open tally of the node that has just acted, or else the fullest. Notes and groups come first. @param {RowsContext} context */
+/**
+ * Draws one incomplete vote count: that of the node that has just acted, or else the fullest. Nothing is drawn if
+ * callouts or groups need the space.
+ * @param {RowsContext} context
+ */
 export function addOpenTally(context) {
   const { scene, rows, frame, variant, block, callouts, groups, small: size, t } = context;
   if (!["margin", "detail", "footer"].includes(variant) || callouts.length + groups.length > 0) return;
-  // In a still, a tally that was won earlier would seem to belong to the caption.
+  // In a still picture, a quorum that was reached earlier would seem to be what the caption describes.
   const hidesReached = context.isStill && !context.figure.traces.some(({ kind }) => kind === "counted");
   const open = rows.flatMap(({ tile, node }) => {
     const tally = partOf(tile, "tally");

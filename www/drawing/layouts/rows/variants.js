@@ -36,7 +36,11 @@ const MOVED_CLIENTS_MAX = 3;
 /** @param {Space} space */
 const isWide = ({ bounds, hasResults }) => bounds.w >= ROWS.wideFrom && !hasResults;
 
-/** Among three or more rows, arcs are too small to read. @param {Space} space */
+/**
+ * Returns true if some entries should be enlarged in a detail view, because among three or more rows the arcs between
+ * entries are too small to read.
+ * @param {Space} space
+ */
 const needsDetail = ({ hasArcs, hasResults, controller, count, hasManyRows }) =>
   hasArcs && !hasResults && !controller && count > 2 && !hasManyRows;
 
@@ -125,7 +129,11 @@ const VARIANTS = [
   },
 ];
 
-/** Within a variant, the font shrinks first, then the controller loses its table, and then the rows become low. @param {Space} space */
+/**
+ * Chooses the first layout variant that fits. Within a variant it first shrinks the font, then drops the controller's
+ * table, and then reduces the height of the rows.
+ * @param {Space} space
+ */
 export function chooseGeometry(space) {
   const { fontSizes, controller } = space;
   const lines = controller ? linesNeeded([controller]) : 0;
@@ -190,7 +198,11 @@ function arrange(given, variant, { em, lines, minRowEm }) {
   };
 }
 
-/** The gutter is wider beside few rows and beside low rows, whose routes must each hold two labels side by side. A still has only the gutter that it needs. @param {Space} space */
+/**
+ * Returns the width of the gutter that holds the message routes. It is wider beside few rows, and beside low rows,
+ * whose routes must each hold two labels side by side. A still picture gets only the width that it needs.
+ * @param {Space} space
+ */
 function gutterWidth({ isNarrow, rows, bounds, fontSizes, isStill, frame, figure, controller }) {
   if (isStill && !controller && frame.messages.length + figure.traces.length === 0) return ROWS.bandPadding;
   const { narrow, min, share, usualEm, twoLabelsEm, stillShare, stillEntries } = ROWS.gutter;
@@ -221,14 +233,20 @@ function headerWidthEm({ isNarrow, hasResults, instances, bounds }, rowHeightEm)
   return bounds.w < ROWS.mediumBelow ? headerEm.medium : headerEm.wide;
 }
 
-/** The controller takes the side area, or else stands above the gutter. @type {(space: Space, spacing: Spacing, y: number, em: number) => Omit<Rect, "h">} */
+/**
+ * Returns the position and width of the controller's card: in the side area if there is one, or else above the gutter.
+ * @type {(space: Space, spacing: Spacing, y: number, em: number) => Omit<Rect, "h">}
+ */
 function cardPosition({ bounds, isNarrow, clients }, { gutter, margin, side }, y, em) {
   const { maxWidthEm, gap } = ROWS.controller;
   if (margin && side) return { x: bounds.x + bounds.w - side, y: clients.length > 1 ? bounds.y : y + em, w: side };
   return { x: bounds.x, y, w: Math.min(isNarrow ? bounds.w : gutter - gap, maxWidthEm * em) };
 }
 
-/** Clients below the controller, or else in the corner above the gutter. @type {(space: Space, tiles: Rect[], corner: Omit<Rect, "h">) => ClientBox[]} */
+/**
+ * Returns the boxes of the clients: below the controller's card, or else in the corner above the gutter.
+ * @type {(space: Space, tiles: Rect[], corner: Omit<Rect, "h">) => ClientBox[]}
+ */
 function movedClients({ clients: { length }, controller, bounds }, tiles, corner) {
   const { inCorner, stacked, gap, belowCard } = ROWS.clients;
   if (!controller) {

@@ -21,13 +21,19 @@ import { LaneChart } from "../lanes/chart.js";
 /** @type {(transaction: number) => Colour} */
 export const colourOf = (transaction) => /** @type {const} */ (["append", "vote"])[transaction - 1] ?? "client";
 
-/** The fill of a version, and of each read of that version. @type {(writer: number) => Colour} */
+/**
+ * Returns the fill colour of the row versions that a transaction wrote, which is also used for reads of those versions.
+ * @type {(writer: number) => Colour}
+ */
 export const fillOf = (writer) => /** @type {const} */ (["t3", "t2", "t4"])[writer] ?? "t5";
 
 /** The direction from the store to a transaction's lane. @param {number} transaction */
 export const sideOf = (transaction) => (transaction === 1 ? -1 : 1);
 
-/** The sizes of a schedule with statements. @param {boolean} isNarrow */
+/**
+ * Returns the dimensions for a schedule that is shown as a list of statements.
+ * @param {boolean} isNarrow
+ */
 export const statementSizes = (isNarrow) => SCHEDULE.statements[isNarrow ? "narrow" : "wide"];
 
 /** @param {import("../context.js").Context} context @param {Rect} bounds @param {Rect} store */
@@ -69,7 +75,7 @@ export function gridOf(context, bounds, store) {
     used,
     /** The number of early steps that have scrolled out of the figure. */
     hidden,
-    /** The thickness of a step, and of a version. */
+    /** The thickness of a step's pill; `bar` is the thickness of a row version's bar. */
     pill,
     bar: isVertical
       ? Math.min(SCHEDULE.verticalBarEm * em, rowPitch - sizes.gutter)

@@ -25,10 +25,17 @@ import { addLevels, addTableButton, addVerdict } from "./verdict.js";
 
 addWords(english, () => import("../../../locale/zh.versions.js"));
 
-/** By frame. @type {WeakMap<object, unknown>} */
+/**
+ * Caches the core's view of the schedule for each frame.
+ * @type {WeakMap<object, unknown>}
+ */
 const views = new WeakMap();
 
-/** Undefined while the history checker loads, and null without a schedule. @param {import("../context.js").Query} query */
+/**
+ * Reads the schedule's row versions from the core. Returns undefined while the history checker loads, and null if the
+ * run has no schedule.
+ * @param {import("../context.js").Query} query
+ */
 function query({ playground, frame, language, fetchCode }) {
   fetchCode?.("checker", () =>
     Promise.all([fetchPart("judge"), fetchWords(/** @type {"en"} */ (language)).catch(() => {})]),
@@ -57,7 +64,10 @@ function storeIn(plot, view, em, isNarrow) {
     : inflate(plot, 0, -Math.min(maxLaneEm * em, laneShare * plot.h));
 }
 
-/** The chart leaves no space for callouts, so they go to the caption. @param {import("../context.js").Space} space */
+/**
+ * Lays out the schedule. The chart leaves no space for callouts, so they go to the caption.
+ * @param {import("../context.js").Space} space
+ */
 function layout(space) {
   const { gap, margin } = SCHEDULE;
   const bounds = inflate(space.bounds, 0, space.banner ? 0 : space.bounds.y - margin);

@@ -19,7 +19,10 @@ const ENDING_COLOURS = { commit: "ok", abort: "bad", wait: "client", skip: "soft
 export function addStatements(grid, statements, area) {
   const count = Math.max(2, grid.view.titles.length, ...statements.map(({ transaction }) => transaction));
   const laneWidth = (area.w + SCHEDULE.margin) / count - SCHEDULE.margin;
-  /** A long statement is wider than its lane. @type {(transaction: number, width: number) => Rect} */
+  /**
+   * Returns the box for a statement of a transaction. A long statement gets a box wider than the transaction's lane.
+   * @type {(transaction: number, width: number) => Rect}
+   */
   const laneOf = (transaction, width) => {
     const w = clamp(width, laneWidth, area.w);
     return { ...area, x: area.x + ((area.w - w) * (transaction - 1)) / (count - 1), w };

@@ -78,7 +78,11 @@ function addVersion(grid, { transaction, key: row, text, from, to, state }, key)
   chart.group({ key: `${key} text` }, "text", LAYER.labels, () => addLines(grid, box, lines));
 }
 
-/** A bar along the row, on the side of its holder. Statements are all on one side, so their locks share a gutter. @param {Grid} grid @param {Lock} lock @param {string} key */
+/**
+ * Draws a lock as a bar along the locked row, on the side of the transaction that holds it. In a list of statements all
+ * transactions are on one side, so their locks share a gutter.
+ * @param {Grid} grid @param {Lock} lock @param {string} key
+ */
 function addLock(grid, { transaction, key: row, text, from, to, exclusive }, key) {
   const { chart, uOf, small } = grid;
   const style = { fill: colourOf(transaction) };

@@ -43,7 +43,10 @@ export function addTransactions(grid) {
   grid.chart.placeLabels();
 }
 
-/** A transaction's head, and a bar for its lifetime. @param {Grid} grid @param {number} transaction @param {Step[]} steps */
+/**
+ * Draws a transaction's lane: its name, and a bar for its lifetime.
+ * @param {Grid} grid @param {number} transaction @param {Step[]} steps
+ */
 function addLane(grid, transaction, steps) {
   const { chart, view, em, hidden, pitch, uOf } = grid;
   const [key, v, colour] = [`T${transaction}`, grid.laneOf(transaction), colourOf(transaction)];
@@ -113,7 +116,10 @@ function addAccess(grid, step) {
   });
 }
 
-/** A line through the versions that a commit or abort decides. @param {Grid} grid @param {Step} step */
+/**
+ * Draws a commit or abort as a line through the row versions whose fate it decides.
+ * @param {Grid} grid @param {Step} step
+ */
 function addEnd({ chart, view, rows, bar, laneOf }, { id, transaction, kind, column, u }) {
   for (const { key } of view.versions.filter((version) => version.to === column && version.key < rows.length)) {
     const extent = [laneOf(transaction), rows[key] - (sideOf(transaction) * bar) / 2];
@@ -146,7 +152,11 @@ function addSnapshot(grid, step) {
   );
 }
 
-/** The texts of a step. A vertical chart has no captions, so its steps hold more. @param {Grid} grid @param {Step} step */
+/**
+ * Returns the candidate texts of a step. A vertical chart has no captions beside its steps, so it uses the longer
+ * `joined` texts.
+ * @param {Grid} grid @param {Step} step
+ */
 function textsOf({ view, isNarrow, t }, step) {
   const { kind, key, text } = step;
   const verb = t(`versions.${kind === "lock" || (kind === "snapshot" && !isNarrow) ? "begin" : kind}`);

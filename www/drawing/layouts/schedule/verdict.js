@@ -40,7 +40,10 @@ export function addTableButton(grid, area, top) {
   return { ...area, w: area.w - w - SCHEDULE.padding };
 }
 
-/** A button for each level, which opens the same interleaving at that level. @param {Grid} grid @param {Rect} area @param {number} rowCount @param {number} familyHeight */
+/**
+ * Draws a button for each isolation level, which opens the same interleaving at that level.
+ * @param {Grid} grid @param {Rect} area @param {number} rowCount @param {number} familyHeight
+ */
 export function addLevels(grid, area, rowCount, familyHeight) {
   const { scene, view, em, small, t } = grid;
   const { padding: gap, radius } = SCHEDULE;
@@ -168,7 +171,10 @@ function addColumn(grid, box) {
   if (hasCycle) (edges.length > 2 ? addTriangle : addCycle)(grid, { ...rest, h: rest.h - h - SCHEDULE.margin }, colour);
 }
 
-/** T1 above T2, with a labelled arrow in each direction. @param {Grid} grid @param {Rect} box @param {import("../../scene.js").Colour} stroke */
+/**
+ * Draws a dependency cycle of two transactions: T1 above T2, with a labelled arrow in each direction.
+ * @param {Grid} grid @param {Rect} box @param {import("../../scene.js").Colour} stroke
+ */
 function addCycle(grid, box, stroke) {
   const { scene, view, small } = grid;
   const { nodeEm, maxRadius, bow } = SCHEDULE.cycle;

@@ -8,7 +8,7 @@ import { SIZES, addChip, addTitledFrame, colourOf } from "./style.js";
  * @import { Sheet } from "./style.js"
  */
 
-/** For two, three and four connections, the centres as fractions of the area. */
+/** The centres of the nodes of the waits-for graph, as fractions of its area, for two, three and four connections. */
 const CORNERS = [
   [
     [0, 0.5],
@@ -84,7 +84,7 @@ export function addTables(sheet, box) {
       if (count === 0) return [t("sessions.noRows")];
       return count > rows.length ? [...rows, t("sessions.moreRows", { count: count - rows.length })] : rows;
     });
-    // A row has a line of its own if there is room for that.
+    // Each database row gets a line of its own if there is room.
     const isRoomy = texts.flat().length + texts.length <= capacity;
     const lines = view.tables.flatMap(({ name }, index) =>
       isRoomy

@@ -5,7 +5,7 @@ import { MOODS, SIZES, addChip, addOpener } from "./style.js";
 
 /** @import { Sheet } from "./style.js" */
 
-/** Makes the first heading high enough for the table's button. */
+/** Extra height for the first heading, so that the button for the table of anomalies fits. */
 const BUTTON_ROOM = 8;
 
 /** @param {Sheet} sheet */

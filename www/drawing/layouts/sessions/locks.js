@@ -55,7 +55,10 @@ export function addLocks(sheet, box) {
   });
 }
 
-/** Alternatives, from the longest. @param {Sheet} sheet @param {LockLine[]} shown */
+/**
+ * Returns the candidate texts of the legend for the locks shown, longest first.
+ * @param {Sheet} sheet @param {LockLine[]} shown
+ */
 function legendOf({ view, t }, shown) {
   const spans = shown.flatMap((line) => line.spans);
   const locks = spans.filter(({ isPredicate }) => !isPredicate);
@@ -114,7 +117,10 @@ function addLine(sheet, line, name, area, indent) {
 const rankOf = ({ isWaiting, isExclusive, isPredicate }) =>
   4 * Number(isWaiting) + 2 * Number(isExclusive) - Number(isPredicate);
 
-/** A gap, with a ring at each end that it does not include. @param {Sheet} sheet @param {LockSpan} span @param {Scale} xOf @param {number} y */
+/**
+ * Draws a lock on a range of keys as a bar, with a hollow circle at each end that the range excludes.
+ * @param {Sheet} sheet @param {LockSpan} span @param {Scale} xOf @param {number} y
+ */
 function addBar({ scene }, { connection, from, to, isPredicate, isWaiting }, xOf, y) {
   if (from === to) return;
   const [stroke, ends] = [colourOf(connection), [from, to].map((position) => ({ x: xOf(position), y }))];

@@ -16,18 +16,23 @@ import { SIZES } from "./style.js";
 
 addWords(english, () => import("../../../locale/zh.sessions.js"));
 
-/** The lines of locks that take precedence over further statements. */
+/** The number of lines of the lock diagram that get space before further statements do. */
 const LOCK_LINES = { wide: 2, narrow: 1 };
-/** The least height of the box below the statements, and the most, in font sizes. */
+/**
+ * The minimum height of the box below the statements on a wide and on a narrow stage, and its maximum height, in em.
+ */
 const LOWER_EM = { wide: 10, narrow: 6, max: 19 };
-/** The least height of a list that does not fit, in font sizes. */
+/** The minimum height of the list of statements when not all of them fit, in em. */
 const LIST_MIN_EM = 8;
-/** An embedded run grows to show so many statements. */
+/** The maximum number of statements for which an embedded figure grows in height. */
 const GROWN_ROWS_MAX = 14;
 /** @type {Partial<Record<Data["view"]["levels"][number]["mood"], "bad" | "ok">>} */
 const CAPTION_MOODS = { bad: "bad", good: "ok" };
 
-/** By frame. @type {WeakMap<object, Data>} */
+/**
+ * Caches the data read from the core for each frame.
+ * @type {WeakMap<object, Data>}
+ */
 const cache = new WeakMap();
 
 /** @param {import("../context.js").Query} query @returns {Data | null} */
@@ -36,7 +41,7 @@ function query({ playground, frame, mustYield }) {
   if (!view) return null;
   const data = cache.get(frame) ?? { view, orders: null };
   cache.set(frame, data);
-  // A picture that is drawn only once waits for the whole search.
+  // Without `mustYield` the picture is drawn only once, so it waits until all orders have been searched.
   do data.orders ??= playground.orders();
   while (!data.orders && !mustYield?.());
   return data;
@@ -52,14 +57,21 @@ function addLower(sheet, box, isWide) {
   (view.waits.length > 0 ? addWaits : addTables)(sheet, { ...box, x: box.x + box.w - w, w });
 }
 
-/** The last step of an order says nothing about the others, unless it shows their fault. @param {Sheet} sheet */
+/**
+ * Returns the result of trying every order of the statements, for the caption. It takes precedence once the order shown
+ * has ended without an anomaly or deadlock, since one correct order says nothing about the others.
+ * @param {Sheet} sheet
+ */
 function verdictOf(sheet) {
   const { text, mood } = everyOrder(sheet);
   const { verdict, isSerial, isDeadlock } = sheet.view;
   return { text, mood: CAPTION_MOODS[mood], leads: verdict !== null && isSerial && !isDeadlock };
 }
 
-/** The figure has no space for callouts, so they go to the caption. @param {import("../context.js").Space} space */
+/**
+ * Lays out the figure. It has no space for callouts, so they go to the caption.
+ * @param {import("../context.js").Space} space
+ */
 function layout(space) {
   if (!space.data) return null;
   const { gap, margin } = SIZES;
@@ -67,7 +79,7 @@ function layout(space) {
   const w = Math.min(space.width - 2 * margin, Math.max(SIZES.maxWidth, 0.8 * space.width));
   const bounds = { x: (space.width - w) / 2, y: 2, w, h: space.height - 4 };
   const small = Math.max(space.minFontSize, clamp(Math.round(Math.min(w / 68, bounds.h / 38)), 12, SIZES.maxFontSize));
-  // The server is no part of the picture, and has no faults to offer.
+  // The server is not drawn and no faults can be injected into it, so the context has no nodes.
   const context = createContext({ ...space, count: 0 }, { em: small, tiles: [bounds], clients: [] });
   /** @type {Sheet} */
   const sheet = { ...context, ...space.data, small };

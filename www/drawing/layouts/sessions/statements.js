@@ -9,9 +9,9 @@ import { MOODS, SIZES, addChip, addFrame, colourOf } from "./style.js";
  * @typedef {ReturnType<typeof measureList>} List
  */
 
-/** The most lines of a statement, and of its result. */
+/** The maximum number of lines of a statement, and of its result. */
 const LINES_MAX = 3;
-/** The most of a row's width that the statements take. */
+/** The maximum fraction of a row's width that the statement's text takes. */
 const STATEMENT_SHARE = 0.58;
 const ROW_PADDING = 7;
 
@@ -50,7 +50,11 @@ export function measureList(sheet, width, isWide) {
   return { ...columns, rows, lineHeight, isWide, height: sum(rows.map(({ h }) => h)) + SIZES.gap };
 }
 
-/** The rows that fit: the present one, the next, the earlier ones, and then the later ones. @param {List} list @param {number} present @param {number} height */
+/**
+ * Returns the rows that fit into a height. The current row has priority, then the next, then the earlier ones, and then
+ * the later ones.
+ * @param {List} list @param {number} present @param {number} height
+ */
 function visibleRows({ rows, lineHeight, height: needed }, present, height) {
   if (needed <= height + 0.5) return rows;
   let [first, end] = [present, present + 1];

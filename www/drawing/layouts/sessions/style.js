@@ -1,4 +1,4 @@
-// The sizes, colours and small parts that the figure of sessions shares.
+// The sizes, colours and small drawing helpers that the modules of the SQL sessions figure share.
 
 import { centreOf } from "../../geometry.js";
 
@@ -13,7 +13,7 @@ import { centreOf } from "../../geometry.js";
 export const SIZES = {
   /** From this width on, the levels stand in one row, and a result beside its statement. */
   wideFrom: 680,
-  /** A wider figure would only part the statements from their results. */
+  /** The maximum width of the figure. More width would only separate the statements from their results. */
   maxWidth: 1100,
   margin: 8,
   gap: 7,
@@ -65,7 +65,10 @@ export function addChip({ scene, small }, box, texts, { colour = "ink", weight =
   scene.text(texts, centreOf(box), { size: small, weight, colour, align: "center", maxWidth: box.w - 4 });
 }
 
-/** Makes an area open another run of the same SQL. @param {Sheet} sheet @param {{key: string, bounds: Rect, run: string, attributes: Record<string, string>}} control */
+/**
+ * Adds a button over an area, which opens another run of the same SQL.
+ * @param {Sheet} sheet @param {{key: string, bounds: Rect, run: string, attributes: Record<string, string>}} control
+ */
 export function addOpener({ scene, isInteractive }, { run, ...control }) {
   if (isInteractive) scene.controls.push({ ...control, target: { type: "steps", run } });
 }

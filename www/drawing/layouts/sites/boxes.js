@@ -17,14 +17,23 @@ import { lineBetween } from "./routes.js";
  * @import { SitesContext } from "./sites.js"
  */
 
-/** With more links than this, round trips yield to messages, and pointing at a site shows only its own. */
+/**
+ * With more links between sites than this, message labels take precedence over round-trip times, and hovering over a
+ * site shows only its own round-trip times.
+ */
 const LINKS_MAX = 3;
-/** With more, a label among the crossing lines could belong to any of them. */
+/**
+ * The maximum number of links that are all labelled. With more, a label among the crossing lines could belong to any of
+ * them.
+ */
 const LABELLED_MAX = 6;
 
 /** @type {Style} */
 const BOX = { radius: SITE.radius, fill: "line", fillOpacity: 0.35, stroke: "soft", lineWidth: 1.2 };
-/** `colour` and `icon` belong to the state's text. @type {Record<SiteState, Style & {colour: Colour, icon?: string}>} */
+/**
+ * The style of a site's box in each state. `colour` and `icon` apply to the text that names the state.
+ * @type {Record<SiteState, Style & {colour: Colour, icon?: string}>}
+ */
 const STATES = {
   up: { colour: "ok" },
   noLeader: { colour: "client", icon: "warning" },
@@ -91,7 +100,10 @@ export function addControl({ scene, isInteractive }, target, bounds, label) {
   if (isInteractive) scene.controls.push({ key: target.key, bounds, target, attributes });
 }
 
-/** Invites a drag in the free space of a site that has fewer nodes than another. @param {SitesContext} context */
+/**
+ * Shows a hint to drag a node into the free space of each site that has fewer nodes than another.
+ * @param {SitesContext} context
+ */
 export function addDropHints(context) {
   const { scene, boxes, tiles, view, em, form, small: size, t } = context;
   if (!context.isInteractive || form === "chip") return;
@@ -154,7 +166,7 @@ function addRoundTrip(context, { sites: [site, other], roundTripMs, isCut }, poi
   const { scene, view, boxes, hover, small: size, t } = context;
   const [key, ends] = [`link ${site} ${other}`, [view.sites[site], view.sites[other]]];
   const isCrowded = view.links.length > LINKS_MAX;
-  // Diagonals cross in the middle.
+  // Diagonal links cross in the middle, so their labels are placed off centre.
   const fraction = isCrowded && !joinsNeighbours ? 0.75 : 0.5;
   const [title, target] = [`${roundTripMs} ms`, { type: "site", key, site, other }];
   const long = { title, text: t(isCut ? "site.linkCut" : "site.roundTrip") };

@@ -1,4 +1,4 @@
-// Below the sites: the nodes that are left for a quorum, and the buttons.
+// The footer below the sites: the nodes that are still available for a quorum, and the buttons.
 
 import { centreOf, inflate, range, sum } from "../../geometry.js";
 import { initials } from "../../node-name.js";

@@ -21,7 +21,10 @@ import { firstFit } from "../../variants.js";
 
 const LINES_MAX = 3;
 
-/** A tally is a count in the header. @param {Tile} tile @returns {Tile} */
+/**
+ * Returns the tile without its tally part, because in this layout votes are shown only as a count in the header.
+ * @param {Tile} tile @returns {Tile}
+ */
 export const withoutTally = (tile) => ({ ...tile, parts: tile.parts.filter(({ kind }) => kind !== "tally") });
 
 /** @param {Tile[]} tiles @returns {Iterable<Pick<Variant, "form" | "lines">>} */
@@ -56,7 +59,10 @@ function widthsOf({ isNarrow }, area, { em, columns }) {
   return { w, gutter, left: centreOf(area).x - (columns * w + gutters * gutter) / 2 };
 }
 
-/** Between two members. @param {Pick<Variant, "form" | "em" | "slackEm">} variant */
+/**
+ * Returns the gap between two members (nodes or clients) of a site.
+ * @param {Pick<Variant, "form" | "em" | "slackEm">} variant
+ */
 export const gapOf = ({ form, em, slackEm = 0 }) => (SITE_FORMS[form].gapEm + slackEm / 4) * em;
 
 /** The members' boxes, relative to the corner of their site. @param {Space} space @param {number[]} members @param {number} width @param {Variant} variant */

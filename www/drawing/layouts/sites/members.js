@@ -76,7 +76,10 @@ function addRow(context, tile, box) {
   });
 }
 
-/** A short row has better use for its space than no-ops that later entries follow. @param {Log} log @returns {Log} */
+/**
+ * Returns the log without its no-ops, except a no-op at its end, to save space in a short row.
+ * @param {Log} log @returns {Log}
+ */
 function withoutNoOps(log) {
   if (log.entries.some(({ first, last }, index) => first !== index + 1 || last !== first)) return log;
   const kept = log.entries.filter((entry) => !entry.isNoOp || entry === log.entries.at(-1));
@@ -98,7 +101,10 @@ function addGrip({ scene, frame, em }, { node, isLeader, isByzantine }, header) 
   });
 }
 
-/** The alternatives for a client's line. @type {(context: SitesContext, client: number, isStopped: boolean) => string[]} */
+/**
+ * Returns the candidate texts for the line that shows a client's request and response.
+ * @type {(context: SitesContext, client: number, isStopped: boolean) => string[]}
+ */
 function clientLine(context, client, isStopped) {
   const { frame, view, t } = context;
   const { open, last } = frame.clients[client];

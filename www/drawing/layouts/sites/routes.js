@@ -10,11 +10,14 @@ import { bent, trimToBoxes } from "../routes.js";
  * @import { Grid, SiteBox } from "./grid.js"
  */
 
-/** The two directions of a link are twice this far apart. */
+/** The sideways offset of a route in pixels. The two directions of a link are twice this far apart. */
 const LANE = 5;
 const SEGMENTS = 20;
 
-/** The middle of the right (1) or left (-1) edge. @type {(rect: Rect, side: number, dy?: number) => Point} */
+/**
+ * Returns the middle of a rectangle's right (`side` 1) or left (`side` -1) edge.
+ * @type {(rect: Rect, side: number, dy?: number) => Point}
+ */
 const edgeOf = (rect, side, dy = 0) => ({ x: centreOf(rect).x + side * (rect.w / 2 + 1), y: centreOf(rect).y + dy });
 
 /** A curve that leaves and arrives horizontally, with both control points at `x`. @type {(from: Point, x: number, to: Point) => Point[]} */
@@ -27,13 +30,19 @@ function sweep(from, x, to) {
   });
 }
 
-/** An arc between two points of one column; a longer arc reaches further. @type {(grid: Grid, from: Point, to: Point, side: number) => Point[]} */
+/**
+ * Returns an arc between two points of one column. The further apart they are, the further it bulges out.
+ * @type {(grid: Grid, from: Point, to: Point, side: number) => Point[]}
+ */
 function bulge({ gutter, em, columns }, from, to, side) {
   const reach = clamp(4.5 * em + Math.abs(to.y - from.y) / 4, 0, (columns === 1 ? 1.05 : 0.85) * gutter);
   return sweep(from, from.x + side * (reach + Math.sign(to.y - from.y) * LANE), to);
 }
 
-/** From a member of the box below the gutter to a member of an upper box. @type {(grid: Grid, lower: number, upper: number, side: number, lane: number) => Point[]} */
+/**
+ * Returns the route from a member of the site below the gutter to a member of an upper site.
+ * @type {(grid: Grid, lower: number, upper: number, side: number, lane: number) => Point[]}
+ */
 function climb(grid, lower, upper, side, lane) {
   const [box, card, end] = [grid.boxes[2], boxOf(grid, lower), edgeOf(boxOf(grid, upper), side, lane)];
   const x = centreOf(box).x - side * (grid.gutter / 6 + lane);
@@ -71,7 +80,7 @@ export const siteRouter = (grid) => (from, to) => ({ points: pathOf(grid, from, 
 export function lineBetween(grid, a, b) {
   if (grid.columns > 2) return null;
   const bottom = { x: centreOf(a).x, y: a.y + a.h };
-  // At the height of the names, no message passes.
+  // The line runs at the height of the sites' names, where no message passes.
   if (a.row === b.row) return [a, b].map((box) => edgeOf(box, box.side, 1.7 * grid.em - box.h / 2));
   if (b.side === 0) return [bottom, { x: centreOf(b).x - 0.3 * a.side * b.w, y: b.y }];
   if (a.side !== b.side) return [edgeOf(a, a.side, a.h / 4), edgeOf(b, b.side, -b.h / 4)];

@@ -32,7 +32,10 @@ import { siteRouter } from "./routes.js";
 
 addWords(words, () => import("../../../locale/zh.boxes.js"));
 
-/** Null if the core's part could not be fetched. @param {Query} query */
+/**
+ * Reads the sites from the core. Returns null if the WebAssembly part that provides them could not be fetched.
+ * @param {Query} query
+ */
 function query({ playground }) {
   try {
     return withNames(playground, playground.sites());
@@ -52,7 +55,7 @@ function layout(space) {
   const grid = chooseGrid(space, groups, (variant) => partsFor(variant).area);
   if (!grid) return null;
   const { area, quorum, buttons } = partsFor(grid);
-  // The cuts of clients are among those of the view.
+  // `view` already includes the cut links of clients, so they must not be drawn twice.
   const figure = { ...space.figure, clientCuts: [] };
   /** @type {SitesContext} */
   const context = { ...createContext(space, grid), ...grid, bounds: area, figure, view };

@@ -17,8 +17,8 @@ import { addCoin } from "./sum.js";
  */
 
 /**
- * The look of each role. `extraWidth` is added to the usual line width; a faint arrow has an `opacity`; the labels of
- * key messages are placed first.
+ * The style of an arrow for each role that a message can have. `extraWidth` is added to the usual line width, a faint
+ * arrow has an `opacity`, and the labels of `isKey` messages are placed first.
  * @type {Record<Role, {stroke?: Colour, extraWidth?: number, opacity?: number, dash?: number[], isKey?: boolean}>}
  */
 export const ROLES = {
@@ -43,7 +43,11 @@ export const ROLES = {
 export const arrowWidth = ({ small, diagram: { messages, phases } }) =>
   small < ARROW.thickFromFontSize || (!phases && messages.length > ARROW.maxThick) ? 1.5 : 2;
 
-/** The fraction of its path that a lost message travels: up to a partition, or else past all other lanes. @param {Context} context @param {Route} route */
+/**
+ * Returns the fraction of its route that a lost message's arrow covers: all of it if the route ends at a partition, or
+ * else enough to pass all other lanes.
+ * @param {Context} context @param {Route} route
+ */
 export function lostFraction({ lane, spacing }, { message, isBlocked }) {
   if (isBlocked) return 1;
   const shortfall = message.meetsFault ? ARROW.dotClearance : ARROW.lostShortfall * spacing;
@@ -64,13 +68,20 @@ export function pathsToAvoid(routes) {
   return visible.length > ARROW.maxAvoided ? [] : visible.map(({ points }) => points);
 }
 
-/** The paths that labels keep off, without those that recede. @param {Context} context @param {Route[]} routes */
+/**
+ * Returns the paths that labels should avoid, leaving out the messages that are drawn faded.
+ * @param {Context} context @param {Route[]} routes
+ */
 export const prominentPaths = (context, routes) => [
   ...routes.filter(({ message }) => isOfStep(context, message)).map(({ points }) => points),
   ...pathsToAvoid(routes.filter(({ message }) => !recedes(context, message))),
 ];
 
-/** In a crowd, only the latest message and those that leave a stamp on their receiver keep their full colour. @param {Context} context @param {Message} message */
+/**
+ * Returns an arrow's style in a crowded diagram, where only the latest message and those that leave a stamp (a label
+ * with the new state) on their receiver keep their full colour.
+ * @param {Context} context @param {Message} message
+ */
 function crowdedStyle({ diagram: { phases, stamps, now } }, { isImplied, ended }) {
   if (ended === now) return { lineWidth: 3 };
   if (!phases && stamps.some(({ step }) => step === ended)) return { lineWidth: 1.2 };
@@ -99,7 +110,7 @@ function lineStyle(context, { message, colour }, isCrowded) {
 export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
   const { chart, diagram } = context;
   const ended = routes.filter(({ message }) => message.ended <= diagram.now);
-  // Of many forged messages, only the latest and those of the first phase with any stand out.
+  // Among many forged messages, only the latest and those in the first phase that has any are emphasised.
   const lies = ended.filter(({ message }) => message.isForged).map(({ message }) => message.column);
   const isOneOfMany = (/** @type {Message} */ it) =>
     diagram.phases && lies.length > ARROW.maxForged && it.isForged && it.ended < diagram.now;
@@ -110,12 +121,12 @@ export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
     const { id, role, isLost, isForged } = route.message;
     const style = lineStyle(context, route, isCrowded);
     const isPast = route.message.ended < diagram.now;
-    // In a dense diagram arrowheads merge, and the direction of time is enough.
+    // In a dense diagram arrowheads would merge, and the time axis already gives each arrow's direction.
     const ending = isDense && isPast ? "none" : "head";
     chart.arrow({
       key: `arrow ${id}`,
       motion: "grow",
-      // A bar on a third lane would interrupt the arrow that the reader follows.
+      // Draw the current step's arrow on top, or a bar on a lane in between would interrupt it.
       layer: isOfStep(context, route.message) ? LAYER.marks : undefined,
       points: arrowPath(context, route),
       style: isMuted(route.message) ? { ...style, lineWidth: 1, opacity: 0.6 } : style,
@@ -141,7 +152,11 @@ export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
 /** The wide line behind a message of the present step. */
 export const HIGHLIGHT = /** @type {const} */ ({ halo: "mark", haloWidth: ARROW.highlight.halo });
 
-/** In a narrated run, main messages have a halo in their colour. @param {Context} context @param {Message} message @param {boolean} isPlain */
+/**
+ * Returns the halo behind an arrow. The current step's messages are highlighted, and outside free play, messages of the
+ * role `main` get a halo in their own colour.
+ * @param {Context} context @param {Message} message @param {boolean} isPlain
+ */
 function haloOf(context, message, isPlain) {
   if (isOfStep(context, message)) return HIGHLIGHT;
   if (isPlain || context.isLive || message.role !== "main" || !message.colour) return {};
@@ -149,7 +164,11 @@ function haloOf(context, message, isPlain) {
   return { halo: periodColour(message.colour), haloWidth };
 }
 
-/** The cross of the latest loss is never muted. @param {Context} context @param {Message} message @param {boolean} isCrowded @returns {{crossSize: number, crossColour: Colour}} */
+/**
+ * Returns the size and colour of the cross that marks a lost message. Earlier losses may be toned down, but never the
+ * latest.
+ * @param {Context} context @param {Message} message @param {boolean} isCrowded @returns {{crossSize: number, crossColour: Colour}}
+ */
 function crossStyle({ chart, diagram }, { role, ended }, isCrowded) {
   if (ended < diagram.now && (isCrowded || role === "futile"))
     return { crossSize: ARROW.cross.small, crossColour: role === "futile" ? "soft" : "bad" };
@@ -157,7 +176,8 @@ function crossStyle({ chart, diagram }, { role, ended }, isCrowded) {
 }
 
 /**
- * The caption names the message that ended last, so its cross, and in free play its label, come before other labels.
+ * Reserves space for the cross of the message that was delivered or lost last and, in free play, places its label. This
+ * comes before other labels, because the caption names that message.
  * @type {(context: Context, routes: Route[], avoid: Point[][], cut: Point[]) => void}
  */
 export function addStepLabel(context, routes, avoid, cut) {
@@ -180,7 +200,7 @@ export function addStepLabel(context, routes, avoid, cut) {
 function addLabels(context, routes, avoid, cut) {
   const { chart, diagram } = context;
   const isKey = (/** @type {Message} */ { role, isForged }) => Boolean(ROLES[role].isKey || isForged || diagram.cycle);
-  // Key messages are labelled first, and among them long arrows, of which a label hides the smallest part.
+  // Key messages are labelled first, and among them the longest arrows, since a label hides the smallest part of those.
   const rank = (/** @type {Route} */ { message, points }) =>
     isKey(message) && !message.isLost ? lengthOf(points) : Number(isKey(message));
   const ranked = isBusy(context)
@@ -231,7 +251,7 @@ function addLabel(context, route, constraints, cut) {
     motion: "fade",
     style: chart.pill({ ...labelStyle(route.message), indent: hasCoin ? STAMP.coinEm * small : 0 }),
     positions: (size) => [
-      // A label would hide the short way to a partition.
+      // A label on the route would hide the short arrow that ends at a partition.
       ...(route.isBlocked && chart.isVertical ? chart.beside(cross, size) : []),
       ...chart.onPath(points, size),
       ...(isLost ? [...chart.inLine(cross, size), ...chart.beside(cross, size)] : []),

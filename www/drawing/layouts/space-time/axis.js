@@ -43,7 +43,10 @@ const isBunched = (us, em) =>
   us.length <= AXIS.bunch.maxRunSteps &&
   us.some((u, step) => us[step + AXIS.bunch.steps] - u < AXIS.bunch.lengthEm * em);
 
-/** Arranges the stamps of each event in a row. @param {Context} context @param {Stamp[]} stamps */
+/**
+ * Arranges the stamps (boxes with a node's state) of each event side by side along the lane.
+ * @param {Context} context @param {Stamp[]} stamps
+ */
 function arrangeRows(context, stamps) {
   const { chart, scene, diagram, small } = context;
   const [halves, rowHalves] = [diagram.steps.map(() => 0), diagram.steps.map(() => 0)];
@@ -68,7 +71,11 @@ function arrangeRows(context, stamps) {
   return { offsets, halves, rowHalves };
 }
 
-/** Between close lanes, the boxes at a bar's ends stand on the bar. @param {Context} context @param {{step: number, until: number}} bar @param {number[]} halves */
+/**
+ * Returns the length of a bar that the boxes at its ends cover. They cover the bar only in free play, where horizontal
+ * lanes are close together.
+ * @param {Context} context @param {{step: number, until: number}} bar @param {number[]} halves
+ */
 const coveredLength = ({ isLive, chart, spacing, em }, { step, until }, halves) =>
   isLive && !chart.isVertical && spacing < STAMP.largeFromEm * em ? halves[step] + halves[until] : 0;
 
@@ -105,7 +112,8 @@ function gapsOf(context, { halves, rowHalves }) {
     const length = barLength(context, bar) + coveredLength(context, bar, halves);
     add(bar.step, bar.until, length - em / 2 + rowHalves[bar.until], length + rowHalves[bar.until]);
   }
-  // The dot of a recording step stands after its box, and the node's next event must follow that dot.
+  // When a node records its state for a snapshot, the event's dot is drawn after the box with that state, and the
+  // node's next event must come after the dot.
   for (const { step, node } of stamps.filter(({ content }) => content.kind === "recorded")) {
     const next = steps.findIndex(({ lane }, later) => later > step && lane === node);
     add(step, next, halves[step] + em + STAMP.gap, 0);
@@ -126,7 +134,10 @@ function gapsOf(context, { halves, rowHalves }) {
   return gaps;
 }
 
-/** The times between which something happens, without a long wait at either end. @param {Context} context */
+/**
+ * Returns the start and end time of the run's activity, leaving out a long idle period at either end.
+ * @param {Context} context
+ */
 function busyTimes({ diagram: { steps, messages } }) {
   const losses = new Set(messages.filter(({ isLost }) => isLost).map(({ ended }) => ended));
   const last = steps.findLast(
@@ -154,7 +165,10 @@ function tailOf(context, halves) {
   return Math.max(ahead, boxes, ...newBars, (hasFuture ? AXIS.futureEm : 1) * em, isOpen ? AXIS.openFlightEm * em : 0);
 }
 
-/** Positions in proportion to time; null if a gap would be too small. @param {Context} context @param {Demands} demands @param {number[]} times to include */
+/**
+ * Returns step positions in proportion to time, or null if two steps would then be too close together.
+ * @param {Context} context @param {Demands} demands @param {number[]} times to include
+ */
 function axisToScale(context, { gaps, lead, tail }, times) {
   const { chart, em } = context;
   const { steps, cycle } = context.diagram;
@@ -193,7 +207,7 @@ function spreadSteps(context, { gaps, lead, tail }) {
     }
     return us;
   };
-  // A long run keeps one variant, because a change of variant moves every step.
+  // A long run always uses the same weight, because changing it would move every step.
   if (isLongRun(context)) return spread(AXIS.minTimeWeight);
   const fitting = (/** @type {number[]} */ us, limit = length) => us[steps.length - 1] <= limit && us;
   return (
@@ -212,7 +226,7 @@ function spreadSteps(context, { gaps, lead, tail }) {
 /** The positions of the steps in free play. Older steps close up as far as their boxes and bars allow. @param {Context} context @param {Demands} demands */
 function favourRecent({ chart, diagram }, { gaps, lead, tail }) {
   const { steps } = diagram;
-  // A snapshot's cut stays the subject of the diagram, however old.
+  // In a snapshot diagram old steps do not shrink, because the cut remains the subject however old it is.
   const minWeight = diagram.sum ? 1 : LIVE.minWeight;
   const [last, length] = [steps.length - 1, Math.max(1, chart.end - chart.start - lead - tail)];
   const spanMs = Math.max(AXIS.minSpanMs, steps[last].ms - steps[0].ms);
@@ -240,10 +254,11 @@ function favourRecent({ chart, diagram }, { gaps, lead, tail }) {
 function fillLanes(context, { halves, lead, tail }, distances) {
   const { start, end } = context.chart;
   const needed = coarse(context, Math.max(1, distances[distances.length - 1]));
-  // Unless the distances shrink, the gaps already keep the first boxes off the heads.
+  // Unless the distances must shrink, the gaps already keep the first boxes clear of the node cards at the start of the
+  // lanes.
   const offset = lead + needed + tail <= end - start ? halves[0] + STAMP.gap : lead;
   const { steps, messages } = context.diagram;
-  // In a still, the messages in flight take the length that the steps leave.
+  // In a still picture, the messages in flight use the length that the steps leave free.
   const stillMax = messages.some(({ ended }) => ended >= steps.length) ? AXIS.maxStretch / 2 : Infinity;
   const stretch = clamp((end - start - tail - offset) / needed, 0, context.isStill ? stillMax : AXIS.maxStretch);
   return distances.map((distance) => start + offset + distance * stretch);
@@ -265,7 +280,8 @@ export function stepAxis(context, stamps, times = []) {
   if (context.isLive && times.length === 0 && !isLongRun(context))
     return { ...rows, us: favourRecent(context, demands), tail };
   const scaled = axisToScale(context, demands, times);
-  // Bunched steps are accepted if further times need the scale, or if there are no boxes to hide the arrows.
+  // Crowded steps are accepted if the extra `times` need an axis to scale, or if there are no boxes that could hide the
+  // arrows.
   const mayBunch = times.length > 0 || stamps.length === 0;
   if (scaled && (mayBunch || !isBunched(scaled.us, em))) return { ...rows, ...scaled, tail };
   return { ...rows, us: fillLanes(context, demands, spreadSteps(context, demands)), tail };

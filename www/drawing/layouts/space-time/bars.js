@@ -1,4 +1,4 @@
-// The bars of states that last: roles, leases, rounds and faults.
+// Draws the bars along a lane for states that have a duration: roles, leases, rounds and faults.
 
 import { inflate, range } from "../../geometry.js";
 import { LAYER, periodColour } from "../../scene.js";
@@ -18,7 +18,11 @@ import { addBandLabel, bandExtent, bandStyle, bandTexts, hasBands } from "./valu
  *   occupies the lane. `breadth`: the thickness of the bar together with the bars that share its lane
  */
 
-/** Of the bars at a node, the one of the lowest rank has the lane. @type {Record<Bar["kind"], number>} */
+/**
+ * The rank of each kind of bar. Where bars of one node overlap, the one with the lowest rank is drawn on the lane
+ * itself.
+ * @type {Record<Bar["kind"], number>}
+ */
 const RANKS = { band: 0, state: 1, round: 1, fault: 2 };
 
 /** @param {Bar} one @param {Bar} other */
@@ -33,8 +37,9 @@ const yieldsTo = (bar, other) =>
   bar.step < other.until;
 
 /**
- * True if vertical bars are wide enough to hold their labels. That width is taken from the labels of messages, so bars
- * are wide only in a diagram about durations: one with a narrated fault or a clock's interval.
+ * Returns true if vertical bars should be wide enough to hold their labels. That width is lost to the labels of
+ * messages, so bars are wide only in a diagram about durations: one with a fault outside free play, or with a clock's
+ * uncertainty interval.
  * @param {Context} context
  */
 function hasWideBars({ diagram: { bars, stamps, cycle }, spacing, em, isLive }) {
@@ -47,7 +52,10 @@ function hasWideBars({ diagram: { bars, stamps, cycle }, spacing, em, isLive }) 
   return isAboutDurations && !isCrowded && spacing >= minSpacingEm * em;
 }
 
-/** Bars hold their labels where the lanes leave space, and are thin otherwise. @param {Context} context */
+/**
+ * Returns the thickness of bars: enough to hold a label where the lanes leave space, and thin otherwise.
+ * @param {Context} context
+ */
 export function barThickness(context) {
   const { chart, spacing, em } = context;
   if (chart.isVertical && hasBands(context.diagram))
@@ -78,7 +86,11 @@ function styleOf(bar) {
   };
 }
 
-/** The row of each bar: the first that is free of the bars to which it yields. @param {Bar[]} bars */
+/**
+ * Assigns each bar the first row that is not taken by an overlapping bar with precedence over it. Row 0 is the lane
+ * itself.
+ * @param {Bar[]} bars
+ */
 function rowsOf(bars) {
   /** @type {Map<Bar, number>} */
   const rows = new Map();
@@ -101,7 +113,7 @@ export function addBars(context, { us, rowHalves }) {
   const present = cycle && now === us.length - 1 && !chart.isVertical ? chart.end : us[now] + em / 2;
   const begun = bars.filter(({ step }) => step <= now);
   const openFaults = begun.filter(({ kind, until }) => context.isLive && kind === "fault" && until > now);
-  // An open bar reaches past the present only if its label then fits inside.
+  // A bar that has not ended extends past the current step only if its label then fits inside.
   const labelEnd = (/** @type {Bar} */ bar) => {
     const needed = barLength(context, bar);
     return us[bar.step] + (needed < LANE_BAR.maxLengthEm * em ? needed : em);
@@ -113,17 +125,17 @@ export function addBars(context, { us, rowHalves }) {
     // A state must not seem to end before a fault that it outlasts.
     const faults = openFaults.filter((it) => yieldsTo(it, bar));
     const reach = faults.map((it) => us[it.step] + barLength(context, it) + em);
-    // Faults that still last end together, or the earlier one would seem to be over.
+    // The bars of all ongoing faults end at the same position, or the earlier fault would seem to have ended.
     if (kind === "fault") reach.push(...openFaults.map(labelEnd));
     const to = until <= now ? end : Math.min(end, Math.max(present, labelEnd(bar), ...reach));
     const row = rows.get(bar) ?? 0;
     const isStacked = row > 0 || bars.some((other) => yieldsTo(other, bar));
-    // Concurrent rounds are equals, and share their lane.
+    // Concurrent rounds are equally important, so they split the lane between them.
     const shares = isStacked && kind === "round";
     const isSlim = shares || (isStacked && context.spacing < LANE_BAR.asideFrom * usual);
     const thickness = isSlim ? Math.min(usual, LANE_BAR.sharedEm * context.small) : usual;
     const v = context.lane(node) - (shares ? (row - 0.5) * thickness : row * (thickness + LANES.labelGap));
-    // The arrows between other lanes pass over a band, or they would seem to end there.
+    // Arrows between other lanes are drawn over a value band, or they would seem to end at it.
     const layer = kind === "band" ? LAYER.paths : undefined;
     const extent = kind === "band" ? bandExtent(context, us, bar, to) : { from: us[step], to };
     const rect = chart.span({ key, ...extent, layer, v, thickness, motion: "fade", ...styleOf(bar) });
@@ -138,7 +150,11 @@ const labelStyle = ({ tone }) => /** @type {const} */ ({ colour: tone === "failu
 const positionsInside = (chart, rect) => (size) =>
   chart.across(size) <= chart.across(rect) ? chart.within(rect, size) : [];
 
-/** A label stands inside its horizontal bar, or inside in a small font, or beside the bar. @param {Context} context @param {PlacedBar} placed @returns {Partial<Label>[]} */
+/**
+ * Returns the placements to try for a horizontal bar's label: inside the bar, inside in a small font, and beside the
+ * bar.
+ * @param {Context} context @param {PlacedBar} placed @returns {Partial<Label>[]}
+ */
 function horizontalLabels({ chart, small, minFontSize, diagram }, { bar, rect }) {
   const [style, inside] = [labelStyle(bar), positionsInside(chart, rect)];
   // A label beside a bar hides arrows. That is worthwhile only for a thin bar, a round, the present state or a failure.
@@ -158,7 +174,11 @@ function horizontalLabels({ chart, small, minFontSize, diagram }, { bar, rect })
   ];
 }
 
-/** A label stands inside its vertical bar, or in a pill across the bar. Only a failure may take the space between lanes. @type {typeof horizontalLabels} */
+/**
+ * Returns the placements to try for a vertical bar's label: inside the bar, in a pill across it, and, only for a
+ * failure, between the lanes.
+ * @type {typeof horizontalLabels}
+ */
 function verticalLabels({ chart, spacing, small, isLive, diagram }, { bar, rect }) {
   const style = labelStyle(bar);
   // A pill before the start leaves the bar's messages visible, but must not stand on an earlier bar.
@@ -177,7 +197,7 @@ function verticalLabels({ chart, spacing, small, isLive, diagram }, { bar, rect 
       ...(mayPrecede ? chart.inLine(rect, size).slice(1) : []),
     ];
   };
-  // Among the round labels of many messages, a bar's label has the shape and colour of its bar.
+  // To stand out among the rounded labels of many messages, a bar's label takes the shape and colour of its bar.
   const look = isLive ? { radius: 2, paddingX: LANES.labelGap, fill: styleOf(bar).style.fill } : {};
   const outside = (/** @type {Size} */ size) =>
     bar.tone === "failure" ? [...chart.beside(rect, size), ...chart.inLine(rect, size).slice(0, 1)] : [];

@@ -21,8 +21,9 @@ const isReading = ({ content }) => content.kind === "reading";
 const endsOf = ({ content }) => (content.kind === "interval" ? [content.from, content.to] : []);
 
 /**
- * Without a ruler, a reading joins the other box of its event: as its note, or inside it where lanes are so close that a
- * note could belong to either neighbour.
+ * Merges each clock reading into the other stamp (state box) of its event, for when there is no room for a ruler. The
+ * reading becomes that stamp's note, or part of its text where lanes are so close that a note could belong to either
+ * neighbour.
  * @param {Context} context
  */
 function attachReadings({ chart, spacing, em, diagram: { stamps } }) {
@@ -71,8 +72,8 @@ function missesTime({ diagram }, stamp) {
 }
 
 /**
- * A wrong interval lies among later events and would seem to be theirs, so free play drops its bracket once a later
- * timestamp is picked.
+ * Returns true if a clock's uncertainty interval is drawn as a bracket. An interval that misses the true time lies
+ * among other events and would seem to belong to them, so free play drops its bracket once a later timestamp is picked.
  * @param {Context} context
  * @param {Stamp} stamp
  */
@@ -86,7 +87,11 @@ function hasBracket(context, stamp) {
 const clockFault = ({ diagram, t }, stamp) =>
   t(diagram.steps[stamp.step].ms < endsOf(stamp)[0] ? "lanes.clockAhead" : "lanes.clockBehind");
 
-/** In free play, the box of a clock's jump gives way to the note on the next wrong interval. @param {Context} context @param {Stamp} stamp */
+/**
+ * Returns true for the box of a clock jump that free play leaves out, because the note on a later wrong interval of
+ * that node explains the jump.
+ * @param {Context} context @param {Stamp} stamp
+ */
 function isExplainedJump(context, { node, step, tone, name }) {
   const { stamps, now } = context.diagram;
   const later = stamps.filter((it) => it.node === node && it.step > step && it.step <= now);
@@ -97,7 +102,8 @@ function isExplainedJump(context, { node, step, tone, name }) {
 function intervalAxis(context, boxes, intervals) {
   const times = intervals.filter((it) => it.tone === "highlighted" || hasBracket(context, it)).flatMap(endsOf);
   if (!context.isLive) return stepAxis(context, boxes, times);
-  // The intervals already reach into the future, and the scale matters more than the lengths of bars and arrows.
+  // Ignore most bars and arrows when sizing the axis: the intervals already reach into the future, and an axis to scale
+  // matters more.
   const messages = context.diagram.messages.filter(({ ended }) => ended >= context.diagram.steps.length);
   const bars = context.diagram.bars.filter(({ kind, until }) => kind === "fault" && until > context.diagram.now);
   return stepAxis({ ...context, isLive: false, diagram: { ...context.diagram, bars, messages } }, boxes, times);
@@ -109,7 +115,8 @@ export function arrangeClocks(context) {
   const limits = chart.isVertical ? CLOCK.vertical : CLOCK.horizontal;
   const readings = spacing >= limits.rulersFromEm * em ? diagram.stamps.filter(isReading) : [];
   const all = readings.length > 0 ? diagram.stamps.filter((it) => !isReading(it)) : attachReadings(context);
-  // A later page repeats the last interval of the page before, without the time of its event.
+  // When a long run is shown in pages, a later page repeats the previous page's last interval, but without the time of
+  // its event, so it is dropped.
   const stamps = all.filter(({ content, step }) => content.kind !== "interval" || step > 0 || diagram.first === 0);
   const intervals = stamps.filter(({ content }) => content.kind === "interval");
   const needed = limits.bracketsFromEm * em;
@@ -169,7 +176,10 @@ function addTimestamp(context, stamp, u) {
   chart.placeLabels();
 }
 
-/** Says beside an event that its clock is beyond the bound, once for each timestamp. @param {Context} context @param {Stamp} stamp @param {number} u */
+/**
+ * Adds a note beside an event that the node's clock is outside its error bound, once for each timestamp.
+ * @param {Context} context @param {Stamp} stamp @param {number} u
+ */
 function addClockFault(context, stamp, u) {
   const { chart, diagram, small } = context;
   const isPicked = stamp.tone === "highlighted";
@@ -193,7 +203,10 @@ function addClockFault(context, stamp, u) {
   });
 }
 
-/** An interval's bracket, and a wedge from the event at which it was read. @param {Context} context @param {Axis} axis @param {Stamp} stamp */
+/**
+ * Draws a clock's uncertainty interval as a bracket, with a wedge from the event at which the clock was read.
+ * @param {Context} context @param {Axis} axis @param {Stamp} stamp
+ */
 export function addInterval(context, { us, scale }, stamp) {
   const { chart, scene, small } = context;
   const { point, isVertical } = chart;

@@ -1,4 +1,4 @@
-// The columns of a diagram along phases: their widths and headings.
+// Computes the widths and headings of the columns in a diagram that has one column per protocol phase.
 
 import { centreOf, range, sum } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
@@ -139,7 +139,7 @@ function addBand({ chart, scene, em, small }, { key, name, from, to, colour }) {
 function addRemark({ chart, small }, { key, remarks, split, from, to, colour }) {
   chart.label({
     key: `${key} remark`,
-    // On a phone, the summary of the stamps shares the line.
+    // On a phone, this label shares its line with the summary of the nodes' values.
     texts: chart.isVertical && split.length > 0 ? remarks.slice(-1) : remarks,
     priority: "optional",
     style: { colour, fill: chart.isVertical ? "bg" : undefined },

@@ -10,8 +10,8 @@ import { GUIDE } from "../../sizes/lanes.js";
 export const isCropped = ({ isLive, first, phases }) => Boolean(isLive) && first > 0 && !phases;
 
 /**
- * The core repeats each node's last stamps at step 0, where they would look like simultaneous events. Only a snapshot's
- * recorded states stay, because its cut passes through them.
+ * Removes the stamps (state labels) that the core repeats at step 0 of a cropped diagram, where they would look like
+ * simultaneous events. Only a snapshot's recorded states are kept, because its cut passes through them.
  * @param {Context["diagram"]} diagram
  */
 export function withoutEarlierStamps(diagram) {
@@ -21,7 +21,11 @@ export function withoutEarlierStamps(diagram) {
   return { ...diagram, stamps: kept.map((stamp, index) => ({ ...stamp, repeatsNote: repeatsNote(index) })) };
 }
 
-/** A diagram that ends at the present step. Phases and a loop are drawn whole from the start. @param {Context["diagram"]} diagram */
+/**
+ * Returns the diagram cut off after the current step. A diagram of phases or with a liveness loop is always drawn
+ * whole.
+ * @param {Context["diagram"]} diagram
+ */
 export function withoutFuture(diagram) {
   const { now, steps, messages, bars, stamps, cone, phases, cycle } = diagram;
   if (phases || cycle || now === steps.length - 1) return diagram;

@@ -1,5 +1,6 @@
-// Decides which messages of a diagram along steps stand out. In free play, a paused picture shows its caption: the
-// messages that the present step ended or sent are highlighted, and among many messages the others recede.
+// Decides which messages stand out in a space-time diagram of steps. In paused free play, the picture illustrates its
+// caption: the messages that the current step delivered, lost or sent are highlighted, and if there are many messages,
+// the others are faded ("recede").
 
 import { clamp } from "../../geometry.js";
 import { isAboutStep } from "../../parts/focus.js";
@@ -23,7 +24,8 @@ export const isBusy = ({ isLive, isNarrow, diagram: { messages, phases } }) =>
   isLive && !phases && messages.length > ARROW.maxCalm[isNarrow ? "narrow" : "wide"];
 
 /**
- * The more messages recede, the paler they are. Most have no label, so their lines take the label's colour.
+ * Returns the line style of a faded message; the more messages there are, the paler it is. Most faded messages have no
+ * label, so the line takes the colour that the label would have.
  * @type {(context: Context, message: Message, stroke: import("../../scene.js").Colour) => import("../../scene.js").Style}
  */
 export function recededLine({ diagram: { messages } }, { colour }, stroke) {
@@ -42,14 +44,24 @@ export const recededLabel = ({ minFontSize }) => ({
   paddingY: 1,
 });
 
-/** The roles that show a subject's idea, and therefore never recede. @type {Message["role"][]} */
+/**
+ * The message roles that are never faded, because they show the point that the figure makes.
+ * @type {Message["role"][]}
+ */
 const LASTING_ROLES = ["refused", "inChannel", "orphan", "reordered"];
 
-/** A snapshot is about its coins, and about the markers that make a node record. @type {(context: Context, message: Message) => boolean} */
+/**
+ * Returns true for a message that matters in a snapshot diagram: a transfer of coins, or a marker that makes a node
+ * record its state.
+ * @type {(context: Context, message: Message) => boolean}
+ */
 const isOfSnapshot = ({ diagram: { sum, stamps } }, { role, ended }) =>
   role === "marker" ? stamps.some(({ step, content }) => step === ended && content.kind === "recorded") : Boolean(sum);
 
-/** True for a loss in free play that a retry has repeated since. @type {(context: Context, message: Message) => boolean} */
+/**
+ * Returns true, in free play, for a lost message if a later message with the same label has also been lost.
+ * @type {(context: Context, message: Message) => boolean}
+ */
 const isRepeatedLoss = ({ isLive, diagram: { messages, phases, now } }, { isLost, wording, sent }) =>
   isLive &&
   !phases &&

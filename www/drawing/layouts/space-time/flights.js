@@ -24,10 +24,18 @@ import { isOfStep, recededLabel, recededLine, recedes } from "./emphasis.js";
 
 const FAINT_OPACITY = 0.4;
 
-/** A label would hide a stub, or a route that ends at a partition. @param {Route} route */
+/**
+ * Returns true for a route so short that a label would hide it: a stub in place of the whole path, or a route that ends
+ * at a partition.
+ * @param {Route} route
+ */
 const isCutShort = ({ destination, isBlocked }) => Boolean(destination || isBlocked);
 
-/** A stub, or an old message that waits for a crashed node, is there to be clicked. @param {Context} context @param {Route} route */
+/**
+ * Returns true for a message that a still picture omits because it is normally drawn only to be clicked: a stub, or an
+ * old message that waits for a crashed node.
+ * @param {Context} context @param {Route} route
+ */
 const isOnlyTarget = ({ isStill, isManual, frame, diagram }, { message, destination }) =>
   isStill && isManual && (destination || (message.sent < diagram.now && frame.nodes[message.to]?.status === "down"));
 
@@ -59,7 +67,8 @@ function describe(context, flight, route, open) {
 }
 
 /**
- * The changes to a message's look in free play. Of equal messages, the one with the longest route has the label.
+ * Returns the changes to a message's appearance in free play. Of messages with the same text, only the one with the
+ * longest route is labelled.
  * @type {(context: Context, route: Route, open: Route[], isInFocus: boolean) => {hasLabel?: boolean, isWanted?: boolean, isFaint?: boolean, style?: ReturnType<typeof recededLabel>}}
  */
 function emphasise(context, route, open, isInFocus) {
@@ -93,7 +102,7 @@ export function addFlights(context, routes, present) {
   const looks = {};
   context.moving.push((scene, { flights }) => {
     const travellers = flights.flatMap((forecast) => {
-      // A message may still arrive after a restart or a healed cut, so only its finished arrow shows a loss.
+      // Do not show a predicted loss: the message may still arrive after a restart or after its link heals.
       const flight = { ...forecast, lost: false };
       const route = open.get(flight.id);
       if (!route || isOnlyTarget(context, route)) return [];
@@ -137,7 +146,7 @@ function locate(context, flight, route, present) {
 function placePill(context, scene, { flight, route, look, point, positions }, paths) {
   const avoid = paths.filter((path) => path !== route.points);
   const sparing = (/** @type {Size} */ size) => {
-    // A label would hide the short way to a partition.
+    // A label on the route would hide the short arrow that ends at a partition.
     if (route.isBlocked && context.isNarrow && isOfStep(context, route.message))
       return context.chart.beside(rectAround(pointAlong(route.points, 1), context.small), size);
     const free = scene.placer.first(size, positions(size), { avoid, gap: MESSAGE_SIZE.gap });
@@ -161,7 +170,8 @@ function placeDot({ diagram, isNarrow, isPlaying }, scene, { flight, route, look
 }
 
 /**
- * The path is solid behind a message and dotted ahead. The solid part has the key of the later arrow, which grows from it.
+ * Draws the route of a message in flight, solid behind the message and dotted ahead. The solid part has the same key as
+ * the arrow that replaces it on arrival, so the arrow grows from it.
  * @type {(context: Context, scene: SceneBuilder, traveller: Traveller, fraction: number) => void}
  */
 function addTrail(context, scene, { flight: { id }, route: { points, message }, look }, fraction) {
@@ -184,7 +194,11 @@ function addTrail(context, scene, { flight: { id }, route: { points, message }, 
   scene.group({ ...group, key: `arrow ${id} ahead` }, () => scene.path(slicePath(points, fraction, 1), ahead));
 }
 
-/** A stub is the click target of its message, and shows the whole path while in focus. @param {SceneBuilder} scene @param {Traveller} traveller */
+/**
+ * Draws a waiting message as a short stub, which is its click target. The whole path is shown while the message is in
+ * focus.
+ * @param {SceneBuilder} scene @param {Traveller} traveller
+ */
 function addStub(scene, { flight: { id }, route: { points, destination, message }, look }) {
   scene.group({ key: `stub ${id}`, role: "stub", layer: LAYER.paths, target: { type: "message", id } }, () => {
     scene.path(points, { stroke: "soft", dash: ARROW.stubDash, arrow: message.role !== "late" });

@@ -42,7 +42,8 @@ export function addTimes(context, { us, scale }) {
   addLegend(context, "uneven", t("lanes.uneven"), [0, 1, 0.5]);
   const interval = roundInterval(times[diagram.now] - times[0], GUIDE.ticks);
   times.forEach((ms, step) => {
-    // The wait before the first event is shortened, so the start time would seem to be the time of that event.
+    // Label step 1, not step 0: the wait before the first event is shortened, so the start time would seem to be the
+    // time of that event.
     const isDue = step === 1 || (step > 1 && Math.floor(ms / interval) !== Math.floor(times[step - 1] / interval));
     const rect = isDue && addTime(ms, us[step]);
     if (!rect) return;
@@ -53,7 +54,10 @@ export function addTimes(context, { us, scale }) {
   });
 }
 
-/** A remark, by default at the bottom of the figure. @param {Context} context @param {string} key @param {string} text @param {number[]} fractions of the width, to try */
+/**
+ * Adds a short explanatory text, by default at the bottom of the figure.
+ * @param {Context} context @param {string} key @param {string} text @param {number[]} fractions of the width, to try
+ */
 export function addLegend(
   { chart, scene, diagram },
   key,
@@ -116,7 +120,10 @@ export function addFaults(context, { us }) {
   chart.placeLabels();
 }
 
-/** The prefix and the loop of a counterexample. @param {Context} context @param {Axis} axis @param {number[]} cycle */
+/**
+ * Marks the prefix and the loop of a liveness counterexample.
+ * @param {Context} context @param {Axis} axis @param {number[]} cycle
+ */
 export function addLoop(context, { us }, cycle) {
   const { chart, scene, diagram, t, em, small } = context;
   const [start, end] = cycle.map((step) => step - diagram.first);
@@ -162,7 +169,10 @@ export function addLoop(context, { us }, cycle) {
   });
 }
 
-/** Repeats the names along lanes whose heads scroll out of sight. @param {Context} context */
+/**
+ * Repeats the node names along the lanes, for when the start of the lanes scrolls out of sight.
+ * @param {Context} context
+ */
 export function addLaneNames({ chart, names, nodes }) {
   for (const repeat of range(Math.floor((chart.end - chart.start) / GUIDE.nameInterval)).slice(1)) {
     names.forEach((name, node) => {

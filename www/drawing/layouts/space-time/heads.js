@@ -1,4 +1,5 @@
-// The positions of the lanes, and the nodes and clients at their heads. Clients come first, as in the papers.
+// Positions the lanes and their heads, the node or client drawn at the start of each lane. Clients come first, as in
+// the papers.
 
 import { range, rectAround } from "../../geometry.js";
 import { cardHeight } from "../../parts/card-size.js";
@@ -13,7 +14,11 @@ import { hasBands, laneOffsets } from "./value-bands.js";
  * @typedef {{em: number, lines: number}} Variant a head has its status if `lines` is 0, and only its name if -1
  */
 
-/** A head with a name is wide anyway, so it has room to say “crashed”. @param {Space} space */
+/**
+ * Returns true if the cards at the start of the lanes have a status line. A card with a custom name is wide anyway, so
+ * it has room to say “crashed”.
+ * @param {Space} space
+ */
 const hasStatus = ({ figure, clients }) =>
   clients.length > 0 || figure.names?.some(Boolean) || figure.tiles.some(({ status }) => status[0]);
 
@@ -41,7 +46,11 @@ function busyOffsets(space, spacing, breadth) {
   return laneOffsets(space.data, order, spacing, Math.min(spacing, breadth + HEAD.gap));
 }
 
-/** In free play, the number of lanes at the bottom on which nothing but faults is drawn; 0 for too few. @param {Space} space */
+/**
+ * Returns, in free play, the number of lanes at the bottom that show nothing but faults, or 0 if there are fewer than
+ * `HEAD.minIdle`.
+ * @param {Space} space
+ */
 function idleCount(space) {
   /** @type {ReturnType<typeof import("./query.js").querySpaceTime>} */
   const diagram = space.data;
@@ -118,7 +127,7 @@ export function placeHeads(whole) {
   const hidden = hiddenOf(whole);
   const space = { ...whole, count: whole.count - hidden.length };
   const { isNarrow, fontSizes, width } = space;
-  // A band already shows its node's state, so the head needs no status line.
+  // A value band already shows its node's state, so the node's card needs no status line.
   const variants = (hasStatus(space) && !hasBands(space.data) ? [0, -1] : [-1]).flatMap((lines) =>
     fontSizes.map((em) => ({ em, lines })),
   );

@@ -11,12 +11,16 @@ import { classifyCuts } from "../../parts/cuts.js";
 /** @type {(sides: number[][], a: number, b: number) => boolean} */
 const areOnOneSide = (sides, a, b) => sides.some((side) => side.includes(a) && side.includes(b));
 
-/** The step since which links have been cut; the next step if no link is cut. @param {Context["diagram"]} diagram */
+/**
+ * Returns the step at which the current partition began, or the next step if no link is cut.
+ * @param {Context["diagram"]} diagram
+ */
 export const partitionStep = ({ steps, now }) =>
   steps.findLastIndex(({ isPartitioned }, step) => step <= now && !isPartitioned) + 1;
 
 /**
- * The `u` at which a partition begins in a diagram along phases: after every message that arrived from another side.
+ * Returns the position along the lanes (`u`) at which a partition begins in a diagram of phases: after every message
+ * that arrived from another side.
  * @param {Context} context
  * @param {import("./columns.js").PlacedColumn[]} columns
  */
@@ -27,7 +31,11 @@ export function partitionStartIn({ frame, diagram: { messages, now } }, columns)
   return columns[last + 1]?.from ?? columns[last].receiveAt;
 }
 
-/** The `v` of each line between neighbouring lanes on different sides, ascending. @param {Context} context @param {number[][]} sides */
+/**
+ * Returns the position across the lanes (`v`) of each line between neighbouring lanes on different sides of the
+ * partition, in ascending order.
+ * @param {Context} context @param {number[][]} sides
+ */
 export function partitionBorders({ nodes }, sides) {
   const order = [...nodes.keys()].sort((a, b) => nodes[a] - nodes[b]);
   return order
@@ -56,7 +64,8 @@ export function stopAtPartition(context, routes, startU) {
     const v = nodes[from] < nodes[to] ? Math.min(...crossed) : Math.max(...crossed);
     const [start, end] = [route.points[0], route.points[route.points.length - 1]];
     const crossing = (v - nodes[from]) / (nodes[to] - nodes[from]);
-    // In free play, a loss stands at its own step, and the copies of a blocked broadcast fan out along the line.
+    // In free play, a lost message ends at the step that lost it, and the copies of a blocked broadcast fan out along
+    // the partition line.
     const live = ended < diagram.steps.length ? 1 : Math.cbrt(crossing);
     const u = mix(chart.u(start), chart.u(end), context.isLive && !diagram.phases ? live : crossing);
     // A message that was sent before the partition must not end before the line begins.
@@ -64,7 +73,11 @@ export function stopAtPartition(context, routes, startU) {
   });
 }
 
-/** A loss in a partition that has healed stays at its step; halfway along its route, it could precede the partition. @param {Context} context @param {Route} route @returns {Route} */
+/**
+ * Ends the route of a message that a partition dropped, if that partition has healed, at the step of the loss. Halfway
+ * along its route, the loss could appear before the partition began.
+ * @param {Context} context @param {Route} route @returns {Route}
+ */
 export function keepInHealedPartition({ chart, diagram, isLive, lane, spacing }, route) {
   const { from, to, ended, isLost, meetsFault } = route.message;
   const isHealed = ended < partitionStep(diagram) && diagram.steps[ended].isPartitioned;

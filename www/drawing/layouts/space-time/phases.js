@@ -56,7 +56,11 @@ export function alongPhases(context, phases) {
   return { routes, present: end, partitionStart };
 }
 
-/** Among too many messages, only the present and the latest columns keep their tallies, so that more rounds fit. @param {Context} context @param {Phases} phases */
+/**
+ * Removes the vote counts from all but the current and the latest columns of a diagram with very many messages, so that
+ * more rounds fit.
+ * @param {Context} context @param {Phases} phases
+ */
 function withRecentTallies({ diagram: { messages, now } }, phases) {
   if (!phases.isMesh || phases.columns.length <= PHASE.manyColumns / 2) return phases;
   const latest = Math.max(0, ...messages.map((it) => (it.sent <= now ? it.column : 0)));
@@ -67,7 +71,10 @@ function withRecentTallies({ diagram: { messages, now } }, phases) {
   return { ...phases, columns };
 }
 
-/** An earlier message that only hints at the pattern of its phase. @param {Context} context @param {Route} route @param {number} opacity */
+/**
+ * Draws an earlier message as a hairline, which only hints at the communication pattern of its phase.
+ * @param {Context} context @param {Route} route @param {number} opacity
+ */
 function addHairline(context, route, opacity) {
   const { message, points, colour } = route;
   context.chart.arrow({
@@ -82,8 +89,8 @@ function addHairline(context, route, opacity) {
 }
 
 /**
- * The caption's message has a label. In a crowded column, only the messages of the present step stand out, with the
- * earlier arrivals at the same node or at the node that the reader points at.
+ * Returns the message with its emphasis adjusted. The message that the caption names gets a label. In a crowded column,
+ * only the messages of the current step stand out, with the earlier arrivals at the same node or at the hovered node.
  * @param {Context} context
  * @param {Route["message"]} message
  * @param {boolean} isCrowded
@@ -130,7 +137,8 @@ function addOutcomes(context, { outcome, outcomes }, u) {
 function addColumn(context, column) {
   const { chart, lane, diagram } = context;
   const { sendAt, receiveAt, followers, colour } = column;
-  // A follower sends because of messages of the same phase, so its event stands inside the column, after their arrival.
+  // The nodes in `followers` send in response to messages of the same phase, so their events are drawn inside the
+  // column, after those messages arrive.
   const uOf = (/** @type {number} */ node) =>
     sendAt + (followers.includes(node) ? PHASE.followerAt * (receiveAt - sendAt) : 0);
   const stamps = column.stamps.map((index) => diagram.stamps[index]);
@@ -162,7 +170,10 @@ function addColumn(context, column) {
   return routes;
 }
 
-/** Adds the note that all stamps of a column share, and the split of their values. @param {Context} context @param {PlacedColumn} column */
+/**
+ * Adds the note that all stamps (value labels) of a column share, and how many nodes have each value.
+ * @param {Context} context @param {PlacedColumn} column
+ */
 function addSummary(context, { key, from, sendAt, stamps, split }) {
   const { chart, diagram, nodes, t } = context;
   const stamp = diagram.stamps[stamps[0]];

@@ -11,15 +11,21 @@ import { fetchWords } from "../../../i18n/i18n.js";
 
 /** The number of steps in a page, the part of a run that is shown at once. `chosen` applies if the reader selects lanes. */
 const PAGE = { figure: 64, crowded: 24, phone: 14, phases: 256, chosen: 512 };
-/** The page of free play grows with the cluster, whose broadcasts take a step for each node. */
+/**
+ * The number of steps shown at once in free play. It grows with the cluster, because a broadcast takes one step per
+ * node.
+ */
 const LIVE_PAGE = { wide: { base: 20, perNode: 2 }, narrow: { base: 8, perNode: 2 } };
-/** Intervals of clocks need an axis to scale, on which old steps cannot close up. */
+/**
+ * The number of steps shown at once in free play with clock uncertainty intervals. These need an axis to scale, on
+ * which old steps cannot be compressed.
+ */
 const SCALED_PAGE = { wide: 16, narrow: 12 };
-/** A page with more stamps than this is crowded. */
+/** If the visible steps have more stamps (state labels) than this, fewer steps are shown at once. */
 const STAMPS_MAX = 48;
 /** A phone shows a run of up to this many steps whole. */
 const PHONE_WHOLE = 24;
-/** If the reader selects lanes, the first page of a long run has this many steps. */
+/** The number of steps shown at the start of a long run, if the reader has selected the lanes view. */
 const FIRST_PAGE = 16;
 
 /** The core's last diagram for each playground. @type {WeakMap<object, {run: string, revision: number, diagram: SpaceTime, hasPhases: boolean, isCrowded: boolean, hasIntervals: boolean}>} */
@@ -29,7 +35,10 @@ const answers = new WeakMap();
 const livePageSize = (shape, count, hasIntervals) =>
   hasIntervals ? SCALED_PAGE[shape] : LIVE_PAGE[shape].base + LIVE_PAGE[shape].perNode * count;
 
-/** The page if the reader selects lanes. @param {Query["frame"]} frame */
+/**
+ * Returns the number of steps to show at once if the reader has selected the lanes view.
+ * @param {Query["frame"]} frame
+ */
 function chosenPageSize({ cursor, figure }) {
   if (figure?.arrangement === "lanes" || cursor.length <= 2 * FIRST_PAGE) return PAGE.chosen;
   // The page doubles as the run goes on, so that future steps do not squeeze the beginning into a corner.

@@ -16,7 +16,10 @@ const REGION_OPACITY = 0.32;
 /** Among the many arrows of free play, a black cut would look like a message. */
 const LIVE_CUT_OPACITY = 0.3;
 
-/** The end of the regions, a little after the present. @param {Context} context @param {Axis} axis */
+/**
+ * Returns the position along the lanes at which the shaded regions end, a little after the current step.
+ * @param {Context} context @param {Axis} axis
+ */
 const horizonOf = ({ chart, diagram: { now }, em }, { us, tail }) =>
   now === us.length - 1 ? chart.end : Math.min(chart.end, us[now] + Math.max(tail, GUIDE.regionMarginEm * em));
 

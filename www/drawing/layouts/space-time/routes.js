@@ -53,7 +53,8 @@ function endAt({ chart }, { point, box, barThickness }, other) {
 }
 
 /**
- * The control point of a curved arrow. A straight arrow through a box on a third lane would seem to touch that node.
+ * Returns the control point that bends an arrow around boxes. A straight arrow through a box on another lane would seem
+ * to involve that lane's node.
  * @param {Context} context
  * @param {Point[]} ends
  * @param {Rect[]} boxes
@@ -67,7 +68,7 @@ function bendOf({ chart, spacing, em }, ends, boxes) {
     const clearance = (chart.along(box) + Math.abs((end - start) / (b - a)) * chart.across(box) + em) / 2;
     const offset = start + (end - start) * fraction - chart.u(centreOf(box));
     if (fraction < 0.01 || fraction > 0.99 || Math.abs(offset) > clearance) continue;
-    // The space after a box is usually emptier, because its causes arrive before it.
+    // The space after a box is usually emptier, because the messages that caused its event arrive before it.
     const shift =
       ((offset < (chart.isVertical ? 0 : -clearance / 2) ? -clearance : clearance) - offset) /
       (2 * fraction * (1 - fraction));
@@ -85,7 +86,11 @@ function stubsOf({ isManual, diagram: { messages, steps, now } }) {
   );
 }
 
-/** The stubs of one event lie side by side, so that each can be clicked. @param {Context} context @param {Message} message @param {Site} site @param {Message[]} stubs */
+/**
+ * Returns the path of a waiting message's short stub. The stubs that leave one event lie side by side, so that each can
+ * be clicked.
+ * @param {Context} context @param {Message} message @param {Site} site @param {Message[]} stubs
+ */
 function stubPath({ chart, lane, em }, message, { point, box, barThickness }, stubs) {
   const sideOf = (/** @type {Message} */ { from, to }) => Math.sign(lane(to) - lane(from)) || -1;
   const side = sideOf(message);
@@ -105,7 +110,8 @@ function arrivalOrder({ frame: { messages } }, to) {
 }
 
 /**
- * The step up to which a bar holds a message that was sent after a snapshot's cut, but arrived before the cut.
+ * For a message that was sent after a snapshot's cut but arrived before it, returns the step up to which the receiver
+ * holds the message back, as shown by a bar on its lane.
  * @param {Context} context
  * @param {Message} message
  */
@@ -156,7 +162,7 @@ export function routeMessages(context, { us, offsets, rowHalves, tail, scale }, 
   };
   const sent = messages.filter((it) => it.sent <= now);
   return sent.map((message) => {
-    // A message from an earlier page must not seem to leave a node that has crashed since.
+    // A message sent before the first step shown must not seem to leave a node that has crashed since.
     const precedesFault =
       message.sent === 0 && bars.some((it) => it.kind === "fault" && it.step === 0 && it.node === message.from);
     const from = precedesFault

@@ -70,7 +70,7 @@ function layout(space) {
     names: frame.nodes.map(({ name }) => name),
     byzantine: figure.tiles.filter(({ isByzantine }) => isByzantine).map(({ node }) => node),
   };
-  // A diagram of phases has the periods in its columns and no time axis, so the heads omit periods and timers.
+  // A diagram of phases shows the epochs in its columns and has no time axis, so the node cards omit epochs and timers.
   const hasPhases = Boolean(diagram?.phases);
   context.tiles.forEach((box, node) => {
     if (hidden.includes(node)) return;
@@ -78,7 +78,8 @@ function layout(space) {
       context.isLive && frame.figure?.arrangement === "lanes"
         ? withStoredValue(context, figure.tiles[node])
         : figure.tiles[node];
-    // A status that was written for a card may be too long for a head.
+    // A status written for a full-size card may be too long for the small card at the start of a lane, so shorter
+    // fallbacks are added.
     const status = [
       ...tile.status,
       ...(frame.figure?.arrangement === "lanes" ? [] : [frame.nodes[node].view.role, ""]),
@@ -93,8 +94,8 @@ function layout(space) {
 }
 
 /**
- * A node that stores one value for clients shows it in its head, because the event that stored it may be cropped. A
- * coloured tile keeps the status that explains its colour.
+ * Returns the tile with the node's value in its header, if the node stores exactly one value for clients, because the
+ * event that stored it may be out of view. A coloured tile keeps the status that explains its colour.
  * @param {Context} context
  * @param {Context["figure"]["tiles"][number]} tile
  * @returns {typeof tile}
@@ -122,14 +123,17 @@ function addDiagram(context) {
   addFlights(context, routes, present);
 }
 
-/** Lifelines are solid up to the present. @param {Context} context @param {number} present @param {boolean} hasColours */
+/**
+ * Draws the lifeline of each lane, solid up to the current step.
+ * @param {Context} context @param {number} present @param {boolean} hasColours
+ */
 function addLifelines(context, present, hasColours) {
   const { chart, figure, byzantine, count, em } = context;
   const future = aheadStyle(context, DASH.dotted);
   chart.lanes.forEach((v, index) => {
     if (context.hidden.includes(index)) return;
     const key = `lane ${index}`;
-    // In free play, only the status in a head explains the colour.
+    // In free play, a lane's colour is explained only by the status line of the card at its start.
     const isExplained = !context.isLive || context.tiles[index]?.lines === 0;
     const colour = hasColours && isExplained && index < count && figure.tiles[index].colour;
     if (colour) {
@@ -143,7 +147,8 @@ function addLifelines(context, present, hasColours) {
 }
 
 /**
- * A partition runs between the lanes from the step at which it began. A cut link crosses the lanes next to the heads.
+ * Draws network faults. A partition runs between the lanes from the step at which it began, and a single cut link
+ * crosses the lanes near their start.
  * @param {Context} context
  * @param {number} start
  * @param {import("../../geometry.js").Point[][]} busyPaths
@@ -158,7 +163,8 @@ function addNetworkCuts(context, start, busyPaths) {
     const bend = chart.point(chart.start + (GUIDE.linkBendEm * em * Math.abs(b - a)) / spacing, (a + b) / 2);
     return { points: curve(chart.point(chart.start, a), bend, chart.point(chart.start, b)) };
   };
-  // The messages of the other nodes pass both lines around an inner lane, which needs an explanation.
+  // If an inner lane is cut off, messages between the other nodes still cross both of its partition lines, which needs
+  // an explanation.
   const { sides } = classifyCuts(context.frame.cuts);
   const lone = sides.length === 2 && linesOf(sides).length > 1 && sides.find((side) => side.length === 1);
   const placementOf = () => (lone ? { texts: [context.t("lanes.isolated", { node: context.names[lone[0]] })] } : {});

@@ -39,7 +39,11 @@ export const stampKey = ({ diagram }, { content, step, node, slot }) =>
 /** @param {Context["diagram"]} diagram */
 export const hasManyStamps = ({ phases, stamps }) => !phases && stamps.length > STAMP.many;
 
-/** The font grows with the distance between lanes. A long text on a success or tentative stamp keeps the small font. @param {Context} context @param {Stamp} stamp */
+/**
+ * Returns the font of a stamp, which grows with the distance between lanes. A long text with the tone `success` or
+ * `tentative` keeps the small font.
+ * @param {Context} context @param {Stamp} stamp
+ */
 function fontOf({ chart, scene, spacing, em, small, diagram }, { tone, text }) {
   const font = { size: small, weight: 700 };
   const isLong = ["success", "tentative"].includes(tone) && scene.measurer.width(text, font) > STAMP.longEm * em;
@@ -87,7 +91,7 @@ export function addStamp(context, stamp, u, { barThickness = 0, avoid } = {}) {
     ((context.isLive || context.isStill) && !chart.isVertical ? STAMP.liveSideRoom : 2) * chart.across(size) +
       barThickness;
   const sides = hasSides ? chart.beside(chart.band(u, u, v, barThickness || chart.across(size)), size, 0, [0]) : [];
-  // A box on a vertical lane is wide enough to make way for a clock's reading and still cover its event.
+  // A box on a vertical lane is wide enough to be shifted aside for a clock reading and still cover its event.
   const hasRuler = chart.isVertical && context.diagram.stamps.some(({ content }) => content.kind === "reading");
   const vs = hasRuler ? STAMP.rulerShifts.map((shift) => v + shift * size.w) : [v];
   const onLane = scene.placer.first(
@@ -127,7 +131,7 @@ function addValue(context, stamp, rect) {
 }
 
 /**
- * A vector's entries, each above its comparison with the chosen vector.
+ * Draws the entries of a vector clock, each above the sign that compares it with the selected event's vector.
  * @param {Context} context
  * @param {Extract<Content, {kind: "vector"}>} vector
  * @param {Rect} rect
@@ -180,7 +184,8 @@ function notePositions({ chart, diagram, nodes, spacing }, { node, content: { ki
 }
 
 /**
- * Where space is short, a value's note that repeats an earlier note is shown only clear of arrows, or never.
+ * Returns when a stamp's note is shown. Where space is short, a note that repeats an earlier one is shown only if it
+ * covers no arrow, or never.
  * @param {Context} context
  * @param {Stamp} stamp
  * @returns {"always" | "ifClear" | "never"}

@@ -10,11 +10,18 @@ import { hasBands } from "./value-bands.js";
  * @import { Context } from "./space-time.js"
  */
 
-/** A timed run shows times below its lanes instead. @param {Context} context */
+/**
+ * Returns true if step numbers are shown below the lanes. A timed run shows times there instead.
+ * @param {Context} context
+ */
 export const hasStepNumbers = ({ chart, diagram }) =>
   !chart.isVertical && hasBands(diagram) && diagram.steps.every(({ ms }) => ms === diagram.steps[0].ms);
 
-/** A step that leaves a wrong value is red. Except in a still, the present step is bold. @param {Context} context @param {Axis} axis */
+/**
+ * Draws the step numbers. A step that leaves a wrong value is red, and the current step is bold except in a still
+ * picture.
+ * @param {Context} context @param {Axis} axis
+ */
 export function addStepNumbers({ chart, diagram: { bars, first, now }, isStill, tiles, small, t }, { us }) {
   const row = (/** @type {number} */ u) => (/** @type {Size} */ size) => [chart.inside(u, chart.maxV, size)];
   const harmful = bars.filter(({ kind, tone, step }) => kind === "band" && tone === "failure" && step <= now);

@@ -67,7 +67,7 @@ export function alongSteps(context) {
   bars.forEach((bar) => addRecovery(context, bar, avoid));
   addEvents(context, siteOf, avoid);
   if (cycle && chart.isVertical) addLaneNames(context);
-  // Beside the nodes' own clocks, a further scale would confuse.
+  // Beside the nodes' own clocks, another time scale would be confusing.
   if (readings.length === 0 && !(chart.isVertical && intervals.length > 0)) addTimes(context, axis);
   const noteStep = (context.frame.note?.index ?? 0) - context.diagram.first;
   const anchorOf = (/** @type {{node: number}} */ { node }) => {
@@ -77,7 +77,11 @@ export function alongSteps(context) {
   return { routes, anchorOf, present: axis.us[now], partitionStart };
 }
 
-/** Between many lanes, each arrow crosses more of the others. A still does not count later messages. @param {Context} context */
+/**
+ * Returns true if the diagram has too many messages to draw all in full. The limit is halved with many lanes, where
+ * each arrow crosses more of the others, and in a still picture, whose count excludes later messages.
+ * @param {Context} context
+ */
 const isCrowded = ({ diagram, count, isStill }) =>
   diagram.messages.length > (count > LANE_ARROW.manyLanes || isStill ? LANE_ARROW.crowd / 2 : LANE_ARROW.crowd);
 
@@ -111,7 +115,7 @@ function sitesOf({ chart, lane, diagram: { now } }, { us, rowHalves }, bars) {
 const areaOf = ({ point, box, barThickness }) => box ?? rectAround(point, Math.max(barThickness, 2 * EVENT.radius));
 
 /**
- * Adds the boxes of stamps, and records them in their sites.
+ * Draws the box of each stamp (state label), and records the box in its event's `Site`.
  * @param {Context} context
  * @param {Axis} axis
  * @param {Stamp[]} stamps
@@ -123,7 +127,7 @@ function addStamps(context, axis, stamps, siteOf) {
   const avoid = diagram.messages.length > LANE_ARROW.maxBent ? [] : pathsToAvoid(routeMessages(context, axis, siteOf));
   const rank = (/** @type {Stamp} */ { step, content }) =>
     Number(step === diagram.now || step === diagram.cone?.step || content.kind === "recorded");
-  // Bars are compared with the intervals of clocks, so a box must not hide a bar's end.
+  // The reader compares bars with the clocks' uncertainty intervals, so a box must not hide a bar's end.
   const clearance = diagram.stamps.some(({ content }) => content.kind === "interval") ? usualThickness(context) : 0;
   const anchors = new Map();
   for (const stamp of stamps.toSorted((a, b) => rank(b) - rank(a))) {
@@ -179,7 +183,8 @@ function addEvents(context, siteOf, avoid) {
 }
 
 /**
- * A timer or command is named unless its effects explain the event, or space is short.
+ * Returns true if an event should be labelled with the timer or command that caused it. The label is left out if the
+ * event's effects explain it, or if space is short.
  * @param {Context} context
  * @param {number} step
  * @param {Site} site

@@ -10,7 +10,10 @@ import { SUM } from "../../sizes/lanes.js";
  * @import { Context } from "./space-time.js"
  */
 
-/** A coin that suits a font size. @param {SceneBuilder} scene @param {Point} centre @param {number} size */
+/**
+ * Draws a coin whose radius is proportional to the font size `size`.
+ * @param {SceneBuilder} scene @param {Point} centre @param {number} size
+ */
 export function addCoin(scene, centre, size) {
   scene.circle(centre, SUM.coinRadiusEm * size, { fill: "t1", stroke: "client", lineWidth: 1.4 });
   scene.circle(centre, (SUM.coinRadiusEm * size) / 2, { stroke: "client", lineWidth: 0.8 });

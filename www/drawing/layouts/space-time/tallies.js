@@ -22,7 +22,10 @@ function slotSize({ chart, scene, spacing, em, small, count }) {
   return Math.max(PHASE.slotEm * small, name + (isLarge ? small : small / 2));
 }
 
-/** The length of a column's tallies. @param {Context} context @param {number} need @param {boolean} hasVoters */
+/**
+ * Returns the length along the lanes that the vote counts of a phase's column need.
+ * @param {Context} context @param {number} need @param {boolean} hasVoters
+ */
 export function tallyLength(context, need, hasVoters) {
   if (need === 0) return 0;
   if (context.chart.isVertical) return (hasVoters ? 2 : PHASE.slotEm) * context.small;
@@ -110,7 +113,10 @@ function addCount({ chart, spacing, small, t }, { key, colour, to }, { node, vot
   });
 }
 
-/** The number of votes for another value, in front of the tally. @param {Context} context @param {string} key @param {Rect} rect @param {Vote[]} votes */
+/**
+ * Shows the number of votes for other values, before the slots of the quorum.
+ * @param {Context} context @param {string} key @param {Rect} rect @param {Vote[]} votes
+ */
 function addRivals({ chart, spacing }, key, rect, votes) {
   if (votes.length === 0) return;
   const [{ text, colour }, { x, y }] = [votes[0], centreOf(rect)];

@@ -25,7 +25,11 @@ export function bandStyle({ tone, colour }) {
   return { fill: colour && tone !== "tentative" ? periodColour(colour) : "line" };
 }
 
-/** A first value dates from before the run, and a last value outlasts the run. @param {Context} context @param {number[]} us @param {Bar} bar @param {number} usualEnd */
+/**
+ * Returns where a value's band starts and ends. The first band reaches the start of the lane and the last band its end,
+ * because those values exist before and after the run.
+ * @param {Context} context @param {number[]} us @param {Bar} bar @param {number} usualEnd
+ */
 export function bandExtent({ chart, diagram: { now } }, us, { step, until }, usualEnd) {
   const isFinal = until > now && now === us.length - 1;
   return {
@@ -61,8 +65,8 @@ const inkOn = ({ tone }) => (tone === "failure" ? "bg" : "ink");
 const wrappingTexts = ({ text, note }) => (note ? [{ title: text, text: note }, text] : [text]);
 
 /**
- * A label stands at the beginning of its band. If it does not fit there, it overhangs a vertical band, or stands above
- * a horizontal one. The note of a wrong value is too important to omit, and then stands beside the band.
+ * Labels a value's band, at its beginning. A label that does not fit there overhangs a vertical band, or is placed
+ * above a horizontal one. The note of a wrong value is too important to omit, and is then placed beside the band.
  * @param {Context} context
  * @param {PlacedBar} placed
  * @param {Point[][]} avoid
@@ -77,7 +81,7 @@ export function addBandLabel({ chart, minFontSize, small, spacing }, { bar, key,
   const wrap = isVertical ? [Math.min(rect.w, BAND.wrapEm * small), rect.w] : undefined;
   const padding = isVertical ? { paddingY: small / 3 } : { paddingX: small / 2 };
   const tag = { ...style, ...bandStyle(bar), radius: LANES.radius, paddingX: LANES.labelGap };
-  // On another band, a label would seem to be that band's.
+  // A label that lies on another node's band would seem to belong to that band.
   const keepOut = isVertical ? [] : bars.filter((other) => other.bar.node !== bar.node).map((other) => other.rect);
   const variants = [
     { style: { ...style, ...padding, size: small, wrap }, positions: within(chart.across(rect)) },
@@ -104,7 +108,7 @@ export function addBandLabel({ chart, minFontSize, small, spacing }, { bar, key,
 }
 
 /**
- * Puts a remark into the band that its event leaves unchanged, up to that event.
+ * Places the remark of an event that leaves the node's value unchanged inside that value's band, before the event.
  * @param {Context} context
  * @param {Stamp} stamp
  * @param {number} u of the event

@@ -1,4 +1,5 @@
-// The values of votes. The coloured stamps are the key to the colours of messages and tallies.
+// Determines the values of votes. The coloured stamps (value labels) on the lanes serve as the legend for the colours
+// of messages and vote counts.
 
 /**
  * @import { Column, Tally } from "../../../../crates/web/types/space-time.js"

@@ -1,4 +1,5 @@
-// The lower part of Why: the share of failing futures with its jumps, and the distances.
+// Draws the lower chart of "Why did it break?": for each step, the percentage of random continuations that fail, with
+// its jumps labelled, and the smallest number of further steps to the violation.
 
 import { boundsOf, centreOf, inflate, rectAround } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
@@ -67,7 +68,11 @@ function addShares(section) {
   }
 }
 
-/** Exact distances are filled dots, and upper bounds hollow dots. The scale ends just above the largest. @param {Section} section */
+/**
+ * Plots the smallest number of further steps to the violation: a filled dot if it is exact, and a hollow dot if it is
+ * an upper bound. The scale ends just above the largest value.
+ * @param {Section} section
+ */
 function addDistances(section) {
   const { diagram, chart } = section;
   const largest = Math.max(1, ...diagram.distances.map(([, { steps }]) => steps));

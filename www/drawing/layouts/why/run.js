@@ -1,4 +1,4 @@
-// The lanes of Why: the causal past of the violation in ink, and other faults in grey.
+// Draws the lanes of "Why did it break?": the causal past of the violation in full colour, and other faults in grey.
 
 import { between, centreOf, curve, distanceToPath, lengthOf, rectAround, slicePath } from "../../geometry.js";
 import { LAYER, periodColour } from "../../scene.js";
@@ -60,7 +60,8 @@ const shortened = ({ chart }, text, size) =>
   chart.scene.measurer.truncate(text, { size, weight: 700 }, WHY.labelWidthEm * size);
 
 /**
- * Drops the centres that are nearer to another item, since a label there seems to be that item's.
+ * Drops the candidate label centres that are nearer to another item than to the label's own, since a label there would
+ * seem to belong to that item.
  * @template T
  * @param {Point[]} centres
  * @param {T} own
@@ -70,7 +71,11 @@ const shortened = ({ chart }, text, size) =>
 const nearestToOwn = (centres, own, all, gapTo) =>
   centres.filter((centre) => all.every((other) => gapTo(centre, own) <= gapTo(centre, other) + 0.01));
 
-/** A lane's head, and its line: dotted while the node is stopped, else in the colour of its term or ballot. @param {Run} run @param {number} index */
+/**
+ * Draws a lane's name and its line. The line is dotted while the node is stopped, and otherwise has the colour of the
+ * node's term or ballot.
+ * @param {Run} run @param {number} index
+ */
 function addLane({ diagram, chart, x, margin }, index) {
   const { name, role, isNode, stops, epochs } = diagram.lanes[index];
   const { scene, fontSize } = chart;
@@ -109,7 +114,7 @@ function pathOf({ chart, x, y }, arrow) {
   if (arrow.isLost) to.y += WHY.marks.lossGap * Math.sign(from.y - to.y);
   const isLate = to.x - from.x > WHY.lateMessage.length && arrow.step - arrow.sentStep > WHY.lateMessage.steps;
   if (!isLate || arrow.from === arrow.to) return chart.route(from, to, -chart.fontSize);
-  // A late message stays near its sender, clear of the messages that overtake.
+  // A delayed message's curve stays near its sender's lane, clear of the messages that overtake it.
   return curve(from, { x: between(from, to, 0.8).x, y: between(from, to, 0.2).y }, to);
 }
 
@@ -141,7 +146,10 @@ function addMessage(run, arrow, index, paths) {
   });
 }
 
-/** A dot, or a diamond for a fault. @param {Run} run @param {Event} event @param {Point[][]} avoid */
+/**
+ * Draws an event as a dot, or as a diamond if it is a fault.
+ * @param {Run} run @param {Event} event @param {Point[][]} avoid
+ */
 function addEvent(run, event, avoid) {
   const { diagram, chart, x, y, isWide } = run;
   const { step, lane, text, isFault, isDecisive } = event;

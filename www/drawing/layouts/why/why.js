@@ -1,5 +1,5 @@
-// "Why did it break?": the causal past in lanes, and on request the share of failing futures on the same step axis.
-// The scene is higher than requested if its lanes need the space.
+// Lays out "Why did it break?": the causal past of a violation in lanes and, on request, the percentage of random
+// continuations that fail, on the same step axis. The scene is taller than requested if its lanes need the space.
 
 import { clamp, sum } from "../../geometry.js";
 import { textBox } from "../../label-box.js";
@@ -129,7 +129,11 @@ function headingOf(scene, diagram) {
   return (isOneLine ? [sample, title, rarity] : [title, sample, rarity]).filter(({ text }) => text);
 }
 
-/** Returns the bottom of the last paragraph. A right-aligned one shares its line with the next. @param {SceneBuilder} scene @param {Paragraph[]} paragraphs @param {number} top */
+/**
+ * Adds paragraphs from `top` downwards, and returns the y coordinate of their bottom. A right-aligned paragraph shares
+ * its line with the next.
+ * @param {SceneBuilder} scene @param {Paragraph[]} paragraphs @param {number} top
+ */
 function addParagraphs(scene, paragraphs, top) {
   const { margin } = variantOf(scene.width);
   const maxWidth = scene.width - 2 * margin;

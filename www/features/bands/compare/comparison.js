@@ -1,4 +1,4 @@
-// The bands figure as Compare: any two protocols, any faults, and measures.
+// The Compare page: the bands figure for any two protocols under any faults, with measurements.
 
 // @ts-expect-error The package does not declare the functions that only the page uses.
 import { comparisonOf, linkOfSide, trialsOf } from "../../../../pkg/consensus_playground.js";
@@ -21,11 +21,11 @@ import { gistOf, notesOf, setupOf, sideNames, titleOf } from "./words.js";
 
 addWords(english, () => import("../../../locale/zh.compare.js"));
 
-/** Longer names are set in a smaller font. */
+/** The maximum length of a protocol's name in the normal font. Longer names get a smaller font. */
 const SHORT_NAME_MAX = 8;
-/** Longer notes are folded. */
+/** The maximum length of a note that is shown expanded. Longer notes are collapsed. */
 const OPEN_NOTE_MAX = 200;
-/** The other seeds are tried once a drag has rested for this long. */
+/** The comparison is repeated with other seeds once a drag has paused for this many milliseconds. */
 const REST_MS = 150;
 
 /** @extends {FigurePage<ReturnType<typeof figureOfComparison>>} @implements {Variant} */
@@ -53,7 +53,10 @@ export class ComparisonPage extends FigurePage {
     if (!this.isEmpty) await this.#trySeeds();
   }
 
-  /** Completes the headline, a seed at a time, unless another figure comes first. */
+  /**
+   * Repeats the comparison with the other seeds, one at a time, and then updates the headline. Stops early if another
+   * figure is shown.
+   */
   async #trySeeds() {
     const { figure } = this;
     const { script, otherSeeds } = figure;
@@ -97,7 +100,7 @@ export class ComparisonPage extends FigurePage {
       html`<p>${title}${this.t("page.colon")}${text}</p>`;
     const all = notesOf(this);
     const conditions = all.filter(({ isCondition }) => isCondition).map(line);
-    // A phone has room for one line, so there they are folded.
+    // A phone has room for only one line, so the conditions also have a collapsed form.
     const notes = [
       conditions.length > 0 &&
         html`<div class="conditions">${conditions}</div>
@@ -121,7 +124,7 @@ export class ComparisonPage extends FigurePage {
   /** @type {Variant["heading"]} */
   heading(run) {
     const [title, setup, gist] = this.headingTexts(run);
-    // A link takes a replay to make, so it is made only when it may be followed.
+    // Building the link requires replaying the run, so it is built only when the user is about to follow it.
     const aim = (/** @type {Event} */ event) => {
       const fragment = this.guard(() => callCore(() => linkOfSide(this.figure.script, run, this.playback.simMs)));
       if (fragment)

@@ -18,13 +18,16 @@ import { nameOf, said, titleOf } from "./words.js";
  * @typedef {(edit: string | Promise<string | null>, undo?: string) => Promise<void>} Apply null changes nothing
  */
 
-/** More than any scenario may have, so that the core names its limit. */
+/**
+ * The maximum size of an uploaded file. It exceeds the core's limit for a scenario, so that the core reports its own
+ * limit.
+ */
 const FILE_BYTES_MAX = 1 << 20;
-/** The lines of the cluster that have fields of their own. */
+/** The keywords of the cluster's scenario lines that have their own number fields in the form. */
 const NUMBERS = /** @type {const} */ (["nodes", "clients", "seed"]);
 
 /**
- * Each change applies at once. A refused one is explained in the form.
+ * Opens a form in which each change applies at once. If the core refuses a change, the form shows the reason.
  * @param {ComparisonPage} page @param {Anchor} anchor @param {string} title @param {(apply: Apply) => Content} fields
  */
 function openForm(page, anchor, title, fields) {
@@ -40,7 +43,7 @@ function openForm(page, anchor, title, fields) {
     } catch (error) {
       if (error instanceof WebAssembly.RuntimeError) page.fail(error);
       problem = sentence(isCoreError(error) ? reasonWords(page, error) : whyOf(page, error));
-      // A click in the dialog about a file's encoding has closed the form.
+      // The form may have been closed by a click in the dialog that asks for a file's encoding.
       if (!panel.isConnected) page.toast(problem, "bad");
     }
     show(panel);
@@ -144,7 +147,7 @@ export function openClusterForm(page, anchor) {
     const { cluster, originMs, endMs, clients, replicas } = page.figure;
     const lines = cluster.trim().split("\n");
     const counts = NUMBERS.map((keyword) => lines.find((line) => line.startsWith(`${keyword} `)) ?? "");
-    // Sites may bring their own numbers of nodes and clients.
+    // The typed lines may set their own numbers of nodes and clients, which then replace those of the fields.
     const setLines = (/** @type {string} */ text) => {
       const kept = counts.filter((_, index) => !new RegExp(`^\\s*${NUMBERS[index]} `, "m").test(text));
       return apply(`cluster ${[...kept, text].join("\n")}`);

@@ -1,4 +1,4 @@
-// Words the headline of a comparison. The core has decided what it says (crates/web/src/compare/headline.rs).
+// Puts the headline of a comparison into words. The core decides what it claims (crates/web/src/compare/headline.rs).
 
 import { lookUp } from "../../../i18n/i18n.js";
 import { nameOf, sideNames, spanText } from "./words.js";
@@ -9,7 +9,7 @@ import { nameOf, sideNames, spanText } from "./words.js";
  * @import { Page } from "./words.js"
  */
 
-/** Stands for the stressed words while a sentence is filled; no name contains this character. */
+/** A placeholder for the emphasised words while a sentence's template is filled in. No name contains this character. */
 const STRESS = "\0";
 
 /** @param {string} sentence @param {string} text @param {Piece["tone"]} tone @returns {Piece[]} */
@@ -18,7 +18,10 @@ function stressed(sentence, text, tone) {
   return [{ text: before }, { text, tone }, { text: after }];
 }
 
-/** Says with how many seeds something happens, unless with all. @param {Page} page @param {string} what @param {number} seeds */
+/**
+ * Adds to a claim the number of seeds for which it holds, unless it holds for all seeds.
+ * @param {Page} page @param {string} what @param {number} seeds
+ */
 function qualified(page, what, seeds) {
   const all = page.figure.headline?.seeds ?? seeds;
   return seeds < all ? page.t("compare.say.withSeeds", { what, seeds, all }) : what;

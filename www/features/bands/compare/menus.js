@@ -55,7 +55,7 @@ export function openNewFaultMenu(page, anchor) {
     fault("crash", replicas[0]),
     fault("loss", LOSS_PERCENTS[2]),
     ...sites.map(({ name }) => fault("fail", name)),
-    // The keyboard cannot click a client's row.
+    // Requests are also in this menu, because keyboard users cannot add one by clicking a client's row.
     ...(takesRequests && clients.length > 0
       ? [{ heading: page.t("compare.requests") }, request(false), request(true)]
       : []),
@@ -78,7 +78,7 @@ export function openFaultMenu(page, anchor, index) {
   const siteNames = sites.map(({ name }) => name);
   const choices = { partition: siteNames, fail: siteNames, crash: replicas, loss: LOSS_PERCENTS }[kind];
   const roles = (kind === "crash" || kind === "partition") && (fault.role || hasLeader(page)) ? ROLES : [];
-  // A partition of three nodes always leaves one alone.
+  // A partition of three nodes always isolates exactly one, so choosing a node replaces the selection.
   const toggled = (/** @type {number} */ node) =>
     replicas.filter((_, other) => (replicas.length > 3 && nodes.includes(other)) !== (other === node));
   return openMenu(anchor, { title: faultNames(page.t.bind(page), fault)[0] }, [

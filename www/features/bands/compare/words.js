@@ -43,10 +43,16 @@ export function sideNames(page) {
 /** A range such as "150–300", or its one number. @param {[number, number]} span */
 export const spanText = ([least, most]) => (least === most ? String(most) : `${least}–${most}`);
 
-/** The role of a side's helper. @param {Page} page @param {Side} side */
+/**
+ * Returns the name of the role of a side's helper node, or a generic name if the protocol gives none.
+ * @param {Page} page @param {Side} side
+ */
 const helperOf = (page, side) => (side.helper?.role ? said(page, side, side.helper.role) : page.t("compare.helper"));
 
-/** The changed settings and the leaders. @param {Page} page @param {Side} side */
+/**
+ * Describes one side's setup: its changed settings and its leaders.
+ * @param {Page} page @param {Side} side
+ */
 export function setupOf(page, side) {
   const all = side.elections.map(([, node]) => page.figure.replicas[node]);
   const [first, ...later] = all.filter((node, index) => node !== all[index - 1]);
@@ -82,7 +88,11 @@ function timerName(page, side, name) {
   return translated === name ? nameOf(page, side, name) : translated;
 }
 
-/** What stands in for a role, and where a helper is. @param {Page} page @param {Side} side */
+/**
+ * Returns notes on which nodes a fault hits when it targets a role that the protocol lacks, and on where the helper
+ * node is.
+ * @param {Page} page @param {Side} side
+ */
 function rolesOf(page, side) {
   const { faults, replicas } = page.figure;
   const { helper, elections, targets } = side;
@@ -101,7 +111,10 @@ function rolesOf(page, side) {
   ];
 }
 
-/** All that shapes the runs and is not drawn. @param {Page} page */
+/**
+ * Returns the notes below a comparison: everything that affects the runs but is not drawn.
+ * @param {Page} page
+ */
 export function notesOf(page) {
   const { panels, sites, steps, omitted, cluster, headline, seed, otherSeeds, differingSwitches } = page.figure;
   const names = sideNames(page);
@@ -111,7 +124,7 @@ export function notesOf(page) {
   const trips = sites.flatMap(({ name, roundTrips }) =>
     roundTrips.map((time, other) => `${sites[other].name}–${name} ${ms(time)}`),
   );
-  // With all rules on, the stale reads that are drawn are the violation.
+  // With all rules on, the violation is the stale reads that the figure already shows, so it needs no note.
   const isDrawn = (/** @type {Side} */ side) => hasStaleRead(side) && side.rules.every(({ isOn }) => isOn);
   const violationOf = (/** @type {Side} */ side) =>
     side.violation && !isDrawn(side)
