@@ -1,6 +1,9 @@
 // The last pass over a bundle: it puts a hash of each file's content into the file's name, so that neither a cache nor
 // an updated server can answer with another build's file. Only entries, which pages name, keep their names.
 //
+// The hash comes first, because Git looks for similar files among those whose names end alike. It can then store a
+// renamed file as a small difference from its predecessor.
+//
 // Lazy imports go through a table in the entries, the variable `$build` (www/lib/build.js). Written in place they
 // would form cycles, and every change would rename every file.
 
@@ -75,7 +78,7 @@ export function withHashedNames(files, { entries, assets, holder, isLiteral }, {
     // The hash is enough to distinguish shared chunks, so their names are shortened, unless a lazy import looks them up
     // by name.
     const plain = lazy.has(name.slice(0, -".js".length)) ? name : name.replace(/^shared-.*/, "shared.js");
-    return plain.replace(/\w+$/, `${hashFor(name)}.$&`);
+    return `${hashFor(name)}.${plain}`;
   };
 
   /** @param {string} name */
@@ -118,8 +121,7 @@ const HOLDER =
 
 /** @param {string[][]} hashes each with a plain name */
 const tableOfHashes = (hashes) =>
-  `nameOf:n=>n.replace(/\\w+$/,${JSON.stringify(Object.fromEntries(hashes))}[n]+".$&"),` +
-  'import:n=>import("./"+$build.nameOf(n+".js"))';
+  `nameOf:n=>(${JSON.stringify(Object.fromEntries(hashes))})[n]+"."+n,` + 'import:n=>import("./"+$build.nameOf(n+".js"))';
 
 /**
  * The statement at the start of an entry that fills in `$build`. If a page loads the entries of two builds that share

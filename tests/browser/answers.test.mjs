@@ -68,7 +68,7 @@ test("the gallery lists what the benchmark reports, and names the words that it 
 test("the search is fetched at the first letter", async () => {
   const page = await browser.newPage(STILL);
   const fetched = [];
-  page.on("request", (request) => /search\.json|\/finder\./.test(request.url()) && fetched.push(request.url()));
+  page.on("request", (request) => /search\.json|\.finder\./.test(request.url()) && fetched.push(request.url()));
   await page.goto(`${server.address}?gallery`);
   await page.locator(".topics").waitFor();
   await idle(page);

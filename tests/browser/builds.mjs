@@ -52,7 +52,7 @@ export const buildOfCommit = (commit) =>
  */
 export function successor(build) {
   const hashes = [...build].flatMap(([path, content]) =>
-    path.endsWith("/build.txt") ? String(content).trim() : (/\.([\da-f]{8})\./.exec(path)?.[1] ?? []),
+    path.endsWith("/build.txt") ? String(content).trim() : (/\/([\da-f]{8})\./.exec(path)?.[1] ?? []),
   );
   const pattern = new RegExp(`${hashes.join("|")}|(?<=build_)[\\da-f]{25}`, "g");
   const renamed = (text) => text.replace(pattern, (hash) => [...hash].toReversed().join(""));

@@ -52,7 +52,7 @@ const wordsOf = (page) =>
   page.evaluate(() =>
     performance
       .getEntriesByType("resource")
-      .map(({ name }) => name.replace(/\.[\da-f]{8}\b|\?.*/, ""))
+      .map(({ name }) => name.replace(/(?<=\/)[\da-f]{8}\.|\?.*/, ""))
       .filter((name) => /\/(messages\.js$|words\/)/.test(name))
       .map((name) => name.replace(/^.*\//, ""))
       .sort(),

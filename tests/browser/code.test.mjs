@@ -117,7 +117,7 @@ test("embeds fetch and show the code when they are asked to, also under trusted 
   const { page, fetched, calm } = await visit("code", body, { headers });
   await opened(page);
   assert.deepEqual(
-    fetched.filter((path) => /[/_]code\./.test(path)),
+    fetched.filter((path) => /[/_.]code\./.test(path)),
     [],
   );
   await page.locator(ELEMENT).evaluate((element) => element.setAttribute("code", ""));

@@ -119,7 +119,7 @@ for (const [name, attributes, wrong] of [
   });
 
   test(`the image stays if ${name} cannot be opened`, async () => {
-    for (const file of ["*player.*.js", "consensus_playground_bg*", "protocol_*", null]) {
+    for (const file of ["*player.js", "consensus_playground_bg*", "protocol_*", null]) {
       const { page } = await visit("failed", element(`${file ? attributes : wrong} loading="click"`, IMAGE), STILL);
       if (file) await page.route(`${server.address}**/${file}`, (route) => route.abort());
       await poster(page).click();

@@ -375,7 +375,7 @@ test("two runs on a page: a menu of one goes when the other is touched, or its o
 test("menus that cannot be fetched are told of, and the run goes on", async () => {
   const { page } = await visit("unfetched", `<${ELEMENT} scenario="${SCENARIO}" at="20"></${ELEMENT}>`);
   await opened(page);
-  await page.route("**/menus-and-forms.*.js", (route) => route.abort());
+  await page.route("**/*.menus-and-forms.js", (route) => route.abort());
   const run = page.locator(ELEMENT);
   await node(run, 0).click();
   await run.locator(".sentence.bad").waitFor();
@@ -383,7 +383,7 @@ test("menus that cannot be fetched are told of, and the run goes on", async () =
   await run.getByRole("button", { name: "One step forward" }).click();
   await idle(page);
   assert.equal((await stateOf(page)).index, 21);
-  await page.unroute("**/menus-and-forms.*.js");
+  await page.unroute("**/*.menus-and-forms.js");
   await node(run, 0).click();
   await row(run, "Crash").waitFor();
   await page.close();

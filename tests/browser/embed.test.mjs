@@ -380,7 +380,7 @@ test("a poster stays until the picture is drawn, and the focus is not lost", asy
 
 test("what cannot be loaded is said in the reader's language, and can be asked for again", async () => {
   const missing = (route) => route.fulfill({ status: 404, headers: { "access-control-allow-origin": "*" } });
-  for (const file of ["player.*.js", "consensus_playground_bg.wasm"]) {
+  for (const file of ["*.player.js", "consensus_playground_bg.wasm"]) {
     const { page } = await visit(
       "missing",
       `<${ELEMENT} scenario="${SCENARIO}" lang="zh" loading="click"></${ELEMENT}>`,

@@ -40,7 +40,7 @@ test("the landing run explains a crash of its leader, and leads on to the lesson
 
 test("the lesson is offered after a crash by keys that comes before the menus' code", async () => {
   const { page } = await open(browser, server.address, "", { ...LAPTOP, landing: true });
-  const { release } = await hold(page, "overlays.*.js");
+  const { release } = await hold(page, "*.overlays.js");
   await page.evaluate(() => probe.seek(20));
   await page.keyboard.press("2");
   await page.keyboard.press("c");
@@ -118,7 +118,7 @@ test("an address that names a protocol may choose the picture, too", async () =>
 
 test("without the code of its arrangement a run is drawn as a circle, and the page says why", async () => {
   const { page } = await open(browser, server.address, "", LAPTOP);
-  await page.route("**/rows.*.js", (route) => route.abort());
+  await page.route("**/*.rows.js", (route) => route.abort());
   await page.evaluate(() => probe.openScenario("raft/figure-8"));
   await page.locator("#toasts > *").first().waitFor();
   await idle(page);

@@ -46,7 +46,8 @@ export function installProbe() {
       },
       /** Makes the core of the embedded runs panic; `address` is the playground's. */
       async panicEmbedded(address) {
-        const player = performance.getEntries().find(({ name }) => name.startsWith(`${address}pkg/embed/player.`));
+        const isPlayer = ({ name }) => name.startsWith(`${address}pkg/embed/`) && name.endsWith(".player.js");
+        const player = performance.getEntries().find(isPlayer);
         const { lastPanic, panicOnPurpose } = await import(player.name);
         try {
           panicOnPurpose();

@@ -140,7 +140,7 @@ export async function open(browser, address, query = "", settings = {}) {
 }
 
 /** The path of an address, without the hash in the name of a chunk. */
-export const plainPath = (address) => new URL(address).pathname.replace(/\.[\da-f]{8}(?=\.\w+$)/, "");
+export const plainPath = (address) => new URL(address).pathname.replace(/\/[\da-f]{8}\./, "/");
 
 /**
  * Holds back the requests for a file until `release` is called; `requested` resolves at the first of them.

@@ -38,7 +38,7 @@ const ROUNDS = {
 };
 
 /** Shared chunks differ only by their hashes. */
-const unhashed = (name) => name.replace(/(?<!^shared)\.[\da-f]{8}\./, ".");
+const unhashed = (name) => name.replace(/^[\da-f]{8}\.(?!shared\.)/, "");
 const nameOf = (address) => unhashed(new URL(address).pathname.split("/").pop());
 
 /** Holds every file, and returns the function that answers a round once all of its files have been requested. */

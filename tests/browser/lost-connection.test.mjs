@@ -47,7 +47,7 @@ for (const language of ["en", "zh"]) {
   });
 
   test(`a scenario of another protocol, a lesson, a panel and the comparison, ${language}`, async () => {
-    const { page, on, off, close } = await without(/protocol_abd|\/course\/|part_course|page\/share\./, "", language);
+    const { page, on, off, close } = await without(/protocol_abd|\/course\/|part_course|page\/\w+\.share\./, "", language);
     const trouble = page.locator("#error");
     await ready(page);
     const before = await scenarioOf(page);
@@ -87,7 +87,7 @@ for (const language of ["en", "zh"]) {
   });
 
   test(`an embedded run, ${language}`, async () => {
-    for (const file of ["protocol_raft.wasm", "consensus_playground_bg.wasm", "player.*.js"]) {
+    for (const file of ["protocol_raft.wasm", "consensus_playground_bg.wasm", "*.player.js"]) {
       const { page } = await visit(
         "lost",
         `<${ELEMENT} scenario="${SCENARIO}" lang="${language}" loading="click"></${ELEMENT}>`,

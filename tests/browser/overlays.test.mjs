@@ -131,7 +131,7 @@ test("the first touch opens each of them, at 390 px and in Chinese", async () =>
 
 test("where it comes late only the last that was asked for opens", async () => {
   const { page, calm, close } = await start();
-  const { release } = await hold(page, "overlays.*.js");
+  const { release } = await hold(page, "*.overlays.js");
   await page.locator("#header [aria-haspopup=dialog]").last().click();
   await page.keyboard.press("ArrowRight");
   assert.equal((await state(page)).index > 0, true, "the page goes on meanwhile");
@@ -146,7 +146,7 @@ test("where it comes late only the last that was asked for opens", async () => {
 
 test("what was asked for in one run does not open in another", async () => {
   const { page, calm, close } = await start();
-  const { release } = await hold(page, "overlays.*.js");
+  const { release } = await hold(page, "*.overlays.js");
   await page.locator(".pace").click();
   await openScenario(page, "raft/figure-7");
   release();
@@ -160,7 +160,7 @@ test("where it cannot be had the page says so, goes on, and asks again", async (
   let isOff = true;
   const { page, complaints, close } = await start("", {}, async (context) => {
     await context.addInitScript(holdPlayback);
-    await context.route("**/overlays.*.js", (route) => (isOff ? route.abort() : route.continue()));
+    await context.route("**/*.overlays.js", (route) => (isOff ? route.abort() : route.continue()));
   });
   const toast = page.locator("#toasts .toast.bad");
   await page.locator("#header [aria-haspopup=dialog]").last().click();
@@ -192,6 +192,6 @@ test("where it cannot be had the page says so, goes on, and asks again", async (
   await page.locator("#header [aria-haspopup=dialog]").last().click();
   await page.getByRole("menuitem", { name: "Help and keys" }).click();
   await page.locator(".pop-help").waitFor();
-  for (const complaint of complaints) assert.match(complaint, /overlays\.\w+\.js|ERR_FAILED/, complaint);
+  for (const complaint of complaints) assert.match(complaint, /\.overlays\.js|ERR_FAILED/, complaint);
   await close();
 });

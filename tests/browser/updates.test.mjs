@@ -98,7 +98,7 @@ test("a first visit fetches nothing twice, and a second one does not reload", as
 test("a style sheet that is still loading is no failed download", async (context) => {
   const { page, go } = await visitor(context);
   // The page adds the gallery's sheet before refresh.js looks at the sheets.
-  const [script, sheet] = [await hold(page, "refresh.js"), await hold(page, "overlays.*.css")];
+  const [script, sheet] = [await hold(page, "refresh.js"), await hold(page, "*.overlays.css")];
   await go("?gallery");
   await sheet.requested;
   script.release();

@@ -36,7 +36,7 @@ test("a page names no build, its links exist, and it has at most 40 KB with its 
   assert.ok(pages.length > 100);
   for (const name of pages) {
     const html = read(`q/${name}`);
-    assert.doesNotMatch(html, /\?v=|\.[\da-f]{8}\.\w+"|\.wasm|undefined|\*\*/, name);
+    assert.doesNotMatch(html, /\?v=|\/[\da-f]{8}\.|\.wasm|undefined|\*\*/, name);
     const links = [...html.matchAll(/(?:href|src|srcset|data-run)="(?!https?:)([^"?#]+)/g)].map(([, link]) => link);
     for (const link of links) assert.ok(existsSync(join("q", link)), `${name}: ${link}`);
     const fetched = [name, "page.css", "page.js", ...[...html.matchAll(/<img src="([^"]+)/g)].map(([, link]) => link)];

@@ -111,9 +111,9 @@ export const STAMP = {
   entryRow: 0.34,
   signRow: 0.76,
   noteShifts: [0.3, -0.3, 0.52, -0.52, 0.7, -0.7],
-  /** Offsets along the lane, as fractions of a box, with which the box still covers its event. */
   liveSideRoom: 1.5,
   rulerShifts: [0, -0.1, 0.1, -0.25, 0.25],
+  /** Offsets along the lane, as fractions of a box, with which the box still covers its event. */
   laneShifts: [0, 0.2, -0.2, 0.45, -0.45],
   /**
    * With more stamps (state labels) than this, their boxes stay small and the cards at the start of the lanes become

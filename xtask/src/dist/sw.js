@@ -51,7 +51,7 @@ async function install() {
 const allFiles = () => Object.keys(FILES).map((file) => `${VERSION}/${file}`);
 
 /** A file's path in its version, without the hash in a script's name. @param {string} address */
-const lastingName = (address) => address.replace(/^.*version-\w{16}\//, "").replace(/\.[\da-f]{8}\./, ".");
+const lastingName = (address) => address.replace(/^.*version-\w{16}\//, "").replace(/\/[\da-f]{8}\./, "/");
 
 /** @param {string} address below this folder */
 const pathOf = (address) =>

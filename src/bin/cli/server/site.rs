@@ -176,13 +176,13 @@ impl Site {
         // it, and is replaced by the bundle's file of the same name, which contains the package.
         let is_source = path.ends_with(".js") && !path.starts_with("/pkg/");
         if is_source && imports_package(&String::from_utf8_lossy(&content)) {
-            return self.read_chunk(path.rsplit('/').next()?.strip_suffix("js")?);
+            return self.read_chunk(path.rsplit('/').next()?);
         }
         Some(content)
     }
 
-    /// Reads the file of the page's bundle whose name is `beginning` followed by a hash.
-    fn read_chunk(&self, beginning: &str) -> Option<Cow<'static, [u8]>> {
+    /// Reads the file of the page's bundle whose name is a hash followed by `name`.
+    fn read_chunk(&self, name: &str) -> Option<Cow<'static, [u8]>> {
         let paths: Vec<String> = match &self.checkout {
             Some(checkout) => {
                 let entries = std::fs::read_dir(checkout.join("pkg/page")).ok()?.flatten();
@@ -192,8 +192,8 @@ impl Site {
             }
             None => self.paths().map(str::to_owned).collect(),
         };
-        let beginning = format!("/pkg/page/{beginning}");
-        self.read(paths.iter().find(|path| path.starts_with(&beginning))?)
+        let ending = format!(".{name}");
+        self.read(paths.iter().find(|it| it.starts_with("/pkg/page/") && it.ends_with(&ending))?)
     }
 }
 
