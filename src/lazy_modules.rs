@@ -10,25 +10,26 @@ pub mod subjects;
 use std::cell::Cell;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// Code that was asked for and is not there.
+/// A code module that was needed but is not loaded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Missing {
-    /// That of the protocol at this place of the registry.
+    /// The code of the protocol at this index of the registry.
     Protocol(u8),
     /// The code that judges histories.
     Judge,
 }
 
-/// The message where nobody can fetch it.
+/// The error message for a missing history checker, shown if the caller cannot fetch it.
 pub const NO_JUDGE: &str = "the code that checks histories has not been fetched";
 
 /// A bit for each protocol whose code is there.
 static LOADED: AtomicU64 = AtomicU64::new(if cfg!(target_arch = "wasm32") { 0 } else { u64::MAX });
-/// The module that was asked for last and is not loaded: a protocol as its place and one; zero for none.
+/// The module that was needed last and is not loaded. A protocol is stored as its registry index plus one;
+/// zero means none.
 static MISSING: AtomicU64 = AtomicU64::new(0);
 const JUDGE: u64 = u64::MAX;
 
-/// True if the code of the protocol at this place of the registry is there; if not, it is noted.
+/// True if the code of the protocol at this registry index is loaded. If it is not, records it as missing.
 pub fn is_loaded(place: u8) -> bool {
     let is_there = LOADED.load(Ordering::Relaxed) & (1 << place) != 0;
     if !is_there {
@@ -37,13 +38,14 @@ pub fn is_loaded(place: u8) -> bool {
     is_there
 }
 
-/// Notes that the code that judges histories was asked for; the message where nobody can fetch it.
+/// Records that the history checker is needed, and returns the error message for callers that cannot fetch
+/// it.
 pub fn ask_for_judge() -> &'static str {
     MISSING.store(JUDGE, Ordering::Relaxed);
     NO_JUDGE
 }
 
-/// From now on the code of the protocol at this place of the registry is there.
+/// Marks the code of the protocol at this registry index as loaded.
 pub fn set_loaded(place: u8) {
     LOADED.fetch_or(1 << place, Ordering::Relaxed);
 }
@@ -62,13 +64,14 @@ thread_local! {
     static MISSING_PART: Cell<Option<&'static str>> = const { Cell::new(None) };
 }
 
-/// Notes that the code of a part was asked for; the message where nobody can fetch it.
+/// Records that the lazily loaded module `id` is needed, and returns the error message for callers that
+/// cannot fetch it.
 pub fn ask_for_part(id: &'static str) -> &'static str {
     MISSING_PART.set(Some(id));
     "this part of the core has not been fetched"
 }
 
-/// The id of that part, if one was asked for since the last call.
+/// The id that was passed to `ask_for_part` since the last call, if any.
 #[cfg(target_arch = "wasm32")]
 pub fn take_missing_part() -> Option<&'static str> {
     MISSING_PART.take()
@@ -79,7 +82,7 @@ pub(crate) fn ask_for_file(reference: &str) {
     MISSING_FILE.set(Some(reference.to_owned()));
 }
 
-/// The name of that module, if one was asked for since the last call.
+/// The name of the user's module whose file was found missing since the last call, if any.
 #[cfg(target_arch = "wasm32")]
 pub fn take_missing_file() -> Option<String> {
     MISSING_FILE.take()

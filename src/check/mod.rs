@@ -1,4 +1,5 @@
-//! The conclusions of `run` and `check`: on one run, and on a quick test of a protocol.
+//! Computes the verdicts of the commands `run` and `check`: on a single run, and on a quick test of a
+//! protocol.
 
 mod quick_test;
 mod replay;

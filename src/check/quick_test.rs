@@ -13,13 +13,14 @@ use crate::model::ids::RuleSet;
 use crate::scenario::Scenario;
 use crate::timeline::{BranchId, Timeline};
 
-/// The seeds that test a consistency model.
+/// The number of seeds that are run to test a consistency model.
 const SEEDS: u64 = 20;
-/// A sample of states without faults, in which liveness is checked too.
+/// The request for a short search without faults, in which liveness is checked too.
 const SHORT_SEARCH: &str = "only\nproperty invariants\nstates 200\nbudget timers=0";
 /// The beginning of the search that `explore` makes without options.
 const DEFAULT_SEARCH: &str = "only\nproperty invariants\nstates 2000";
-/// The budget for source code that does nothing by itself.
+/// The addition to the search budget for a protocol that does nothing until it gets a command or a client
+/// operation.
 const STIMULUS: &str = ",commands=1,operations=1";
 /// The most states in the search of a design.
 const DESIGN_STATES: u32 = 100_000;
@@ -53,8 +54,9 @@ impl QuickTest {
         tested.unwrap_or_else(|conclusion| QuickTest { conclusion, notes: Vec::new() })
     }
 
-    /// For a design whose `sample` run violates an invariant only beyond the declared bounds: the test within
-    /// them, and a sentence on that run.
+    /// Handles a design whose `sample` run violates an invariant only beyond the design's declared bounds.
+    /// Returns the result of the test within those bounds and a note about the sample run; `None` in any
+    /// other case.
     pub fn within_bounds(
         scenario: &Scenario,
         sample: &Replay<'_>,
@@ -76,7 +78,8 @@ impl QuickTest {
         })
     }
 
-    /// Adds the beginning of the search of `explore`, for source code that was tested by other means.
+    /// Also runs the beginning of the default search of `explore`, if the protocol is source code that was
+    /// tested by another method.
     fn with_default_budget(mut self, scenario: &Scenario, deadline: Deadline<'_>) -> Tested {
         let config = &scenario.config;
         if config.design().is_none() || config.is_design() {
@@ -107,7 +110,8 @@ fn in_time(deadline: Deadline<'_>) -> Result<(), Conclusion> {
     deadline().map_or(Ok(()), |text| Err(Conclusion::inconclusive(LIMIT, text)))
 }
 
-/// A search that has ended without a counterexample.
+/// Runs a search to its end and returns it. A counterexample, or reaching the deadline, is returned as the
+/// error.
 fn search(
     scenario: &Scenario,
     request: &str,

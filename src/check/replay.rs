@@ -1,4 +1,4 @@
-//! The conclusion on one run.
+//! Runs one scenario and computes the verdict on that run.
 
 use std::cell::OnceCell;
 
@@ -34,7 +34,8 @@ impl<'a> Replay<'a> {
     pub fn of(scenario: &'a Scenario, recorded: Option<&Recorded>) -> Self {
         let (report, causes, coverage) = transcript::report_with_causes(scenario);
         let mut replay = Replay { scenario, report, causes, coverage, timeline: OnceCell::new() };
-        // A run that ended early would take as long again, and differ anyway.
+        // Skip the comparison if a step was impossible: replaying would take as long again, and the result
+        // would differ from the record anyway.
         if let Some(recorded) = recorded
             && !replay.causes.iter().any(|cause| matches!(cause, Cause::Impossible(..)))
             && let Ok((timeline, divergence)) = Timeline::open_recorded(scenario.clone(), recorded)

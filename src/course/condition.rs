@@ -22,7 +22,8 @@ const FIRST_WORDS: &str = "leader, leaders, candidates, reply, violated, holds, 
 const IMPLIES: &str = " => ";
 const OPERATORS: [&str; 7] = ["==", "!=", "<", "<=", ">", ">=", "contains"];
 
-/// The name of the node or client that each variable stands for. No two variables share a name.
+/// Maps each variable of a condition to the name of a node or client. Different variables stand for different
+/// names.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Assignment(Vec<(char, String)>);
 
@@ -38,7 +39,7 @@ impl Assignment {
         filled
     }
 
-    /// An ellipsis for every variable of a text.
+    /// An assignment that replaces every variable of a text with an ellipsis.
     pub fn blank(text: &str) -> Self {
         Assignment(variables(text).map(|(_, it)| (it, "…".to_owned())).collect())
     }
@@ -233,7 +234,7 @@ pub(super) fn validate(condition: &str, scenario: &Scenario) -> Result<(), Phras
 /// Evaluates conditions in successive states of one run.
 #[derive(Default)]
 pub(super) struct Evaluator {
-    /// By the text of the test.
+    /// The cached tests, keyed by their text.
     tests: SortedMap<String, CachedTest>,
     tried: usize,
 }

@@ -1,4 +1,4 @@
-//! When a goal was reached along a run.
+//! Finds the step of a run at which a goal was reached.
 
 use super::condition::{Assignment, Evaluator, validate};
 use crate::model::action::ActionKind;
@@ -139,12 +139,12 @@ pub(super) fn switches_rule(timeline: &Timeline, actions: std::ops::Range<u64>) 
         .any(|it| matches!(it.kind, ActionKind::SetRule { .. } | ActionKind::SetRuleAt { .. }))
 }
 
-/// The first moment from `from` to the present one, along the present branch, at which all goals hold; each
-/// stands on a line. Rules switched by hand after the scenario's own run make it not count: what breaks
-/// then is another protocol.
+/// Returns the first step of the current branch, from `from` up to the current step, at which all `goals`
+/// (one per line) hold. It does not count if the user has switched rules after the scenario's own run, since
+/// that makes it a different protocol.
 ///
 /// # Errors
-/// The goal that cannot be read, and what was expected.
+/// A goal cannot be parsed. The error names it and says what was expected.
 pub fn reached(timeline: &Timeline, goals: &str, from: u64) -> Result<Option<u64>, Phrase> {
     let Some(at) = Tracker::new(timeline.scenario(), goals, from)?.finish(timeline, &|| None)?
     else {

@@ -1,8 +1,8 @@
 //! The search behind a challenge's hint: a shortest run to its goal, from wherever the learner is.
 //!
-//! The stored solution gives the budget, the operations and the commands, so an author writes nothing more.
-//! Each hint has that whole budget. The rest of one hint's run is thus open to the next search, and a
-//! learner who follows the hints comes nearer with each.
+//! The search budget, the operations and the commands are derived from the stored solution, so an author
+//! writes nothing more. Each hint gets that whole budget. The next search can therefore still find the rest
+//! of the previous hint's run, and a learner who follows the hints gets closer with each.
 
 use super::goal;
 use crate::explore::{Budget, BudgetedEvent, budgeted_event_of};
@@ -11,7 +11,8 @@ use crate::scenario::text;
 use crate::timeline::{BranchId, Timeline};
 use stdx::{Phrase, Say};
 
-/// The most states of the search, since somebody waits for it.
+/// The maximum number of states in the search for a hint. It is limited because the user waits for the
+/// result.
 const STATES_MAX: u32 = 500_000;
 
 /// The request of that search, from the three texts of a challenge.

@@ -1,17 +1,17 @@
 //! The course: lessons and challenges, as data that people write and the engine checks.
 //!
-//! **Problem.** Words beside a run rot: the run changes, and the sentence about it, the answer that a
-//! question calls right, or the goal that an exercise sets is no longer so. And no author should have to
-//! be believed.
+//! **Problem.** Text that describes a run goes out of date: when the run changes, a caption, the correct
+//! answer to a question, or the goal of an exercise can become wrong. And no author's claim should have to be
+//! taken on trust.
 //!
-//! **Method.** A chapter is a text (`content/course/*.txt`, read by [`parse()`]). A lesson is a shipped
-//! scenario and sentences, each bound to a moment of its run, counted in actions; what a sentence claims
-//! stands beside it in the words of a scenario's `expect`. A question asks for a prediction: each of its
-//! choices carries a condition, and right is the one whose condition holds when the run has got there, so no
-//! key is written down that could be wrong. A challenge is a scenario to begin from, a goal in the explorer's
-//! words ([`crate::explore::Goal`]) and a stored run that reaches it. `verify` replays all of it.
+//! **Method.** A chapter is a text file (`content/course/*.txt`, read by [`parse()`]). A lesson is a built-in
+//! scenario with captions, each attached to a step of its run, counted in actions. What a caption claims is
+//! written next to it in the syntax of a scenario's `expect`. A question asks for a prediction: each choice
+//! has a condition, and the correct choice is the one whose condition holds when the run reaches that step,
+//! so there is no answer key that could be wrong. A challenge is a starting scenario, a goal in the
+//! explorer's syntax ([`crate::explore::Goal`]) and a stored run that reaches it. `verify` replays all of it.
 //!
-//! **Left out.** Who has done what: the page keeps that. Anything a protocol would have to be known for.
+//! **Left out.** The learner's progress, which the page stores, and anything specific to one protocol.
 
 pub mod assignment;
 mod condition;
@@ -76,7 +76,7 @@ impl Words {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Chapter {
-    /// Its name in addresses and in what a page remembers.
+    /// The chapter's identifier in URLs and in the progress that the page stores.
     pub id: String,
     /// Its title.
     pub title: Words,
@@ -88,7 +88,7 @@ pub struct Chapter {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Item {
-    /// Its name in addresses and in what a page remembers.
+    /// The item's identifier in URLs and in the progress that the page stores.
     pub id: String,
     /// The line on which it begins.
     #[serde(skip)]
@@ -106,9 +106,9 @@ pub struct Item {
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub enum Task {
-    /// Something to be told.
+    /// A run that is explained step by step.
     Lesson(Lesson),
-    /// Something to be done.
+    /// A goal that the learner must reach in a run.
     Challenge(Challenge),
     /// A protocol to be completed.
     Exercise(Exercise),
@@ -120,22 +120,22 @@ pub enum Task {
 pub struct Exercise {
     /// The teacher's text, followed by the item's name, title and instruction as directives.
     pub program: String,
-    /// The line before its first.
+    /// The number of the chapter's line just before the first line of `program`.
     #[serde(skip)]
     pub program_line: u32,
 }
 
-/// A run that is told sentence by sentence.
+/// A lesson: a run with captions that explain it step by step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Lesson {
     /// The shipped scenario that is played.
     pub scenario: String,
-    /// The sentences, by moment.
+    /// The lesson's captions, in the order of the run.
     pub steps: Vec<Step>,
 }
 
-/// A sentence and the moment that it is about.
+/// One caption of a lesson, and the point in the run that it describes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Step {
@@ -150,7 +150,7 @@ pub struct Step {
     /// [`crate::explore::goal_of`] reads them.
     #[serde(skip)]
     pub claims: Vec<String>,
-    /// The question that is asked at the moment before, and answered by this one.
+    /// The question that is asked at the lesson's previous step and answered at this one.
     pub question: Option<Question>,
 }
 
@@ -173,7 +173,8 @@ pub struct Question {
 pub struct Choice {
     /// Its text.
     pub say: Words,
-    /// When it is right: goals, one a line, all of which hold at the moment that answers the question.
+    /// The conditions under which this choice is correct: goals, one per line, that must all hold at the step
+    /// that answers the question.
     pub when: String,
 }
 
@@ -183,16 +184,16 @@ pub struct Choice {
 pub struct Challenge {
     /// The scenario from whose end it begins.
     pub start: String,
-    /// The line on which that begins.
+    /// The line of the chapter on which the `start` scenario begins.
     #[serde(skip)]
     pub start_line: u32,
     /// The goals to reach, one a line, all at once.
     pub goal: String,
     /// A hint.
     pub hint: Words,
-    /// Steps that reach it from there.
+    /// Scenario steps that reach the goal from the end of `start`.
     pub solution: String,
-    /// The line on which they begin.
+    /// The line of the chapter on which the solution begins.
     #[serde(skip)]
     pub solution_line: u32,
 }

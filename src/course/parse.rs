@@ -1,11 +1,12 @@
-//! A chapter's text to what it says. Every error says where, what was found and what was expected.
+//! Parses the text of a chapter. Every error says where it is, what was found and what was expected.
 //!
-//! One thing a line, and `#` begins a comment, as in a scenario. `chapter`, `lesson` and `challenge` begin
-//! something, with its name; `title` and `about` say what it is, `.zh` behind any word gives the Chinese.
-//! In a lesson `at 12` begins the sentence for that moment: `say`, and with `expect` what it claims. `ask`
-//! stands before the `at` that answers it, with a `choice` for each prediction and `if` for what makes it
-//! right. In a challenge `start` and `solution` are followed by indented lines of a scenario.
-//! In a `task`, `program` is followed by the indented text of a protocol with gaps.
+//! Each line holds one statement, and `#` begins a comment, as in a scenario. `chapter`, `lesson` and
+//! `challenge` begin a section and give its name; `title` and `about` describe it. A keyword with the suffix
+//! `.zh` gives the Chinese text. In a lesson, `at 12` begins the caption for that step: `say` gives its text
+//! and `expect` what it claims. `ask` comes before the `at` that answers it, with a `choice` for each
+//! prediction and an `if` for the condition that makes it correct. In a challenge, `start` and `solution` are
+//! followed by indented lines of a scenario. In a `task`, `program` is followed by the indented source code
+//! of a protocol with gaps.
 
 use std::mem;
 
@@ -72,7 +73,7 @@ fn has_both(words: &Words, line: u32, of: &str, what: &str) -> Parsed<()> {
 struct Reader {
     chapter: Option<Chapter>,
     item: Option<Item>,
-    /// Asked, and not answered yet.
+    /// The question that has been read but whose answering `at` line has not.
     question: Option<Question>,
     /// The block that takes indented lines.
     block: Option<Block>,
@@ -82,7 +83,7 @@ struct Reader {
 enum Block {
     Start(Option<usize>),
     Solution,
-    /// With the indentation of its first line, once that is read.
+    /// The source code of a task. Holds the indentation of its first line, once that is read.
     Program(Option<usize>),
 }
 
@@ -163,7 +164,7 @@ impl Reader {
         }
     }
 
-    /// The place for words after this keyword; `None` where they have no place.
+    /// The bilingual text that a line with this keyword sets; `None` if the keyword sets no text here.
     fn words_for(&mut self, keyword: &str, is_chinese: bool) -> Option<&mut Words> {
         let item = self.item.as_mut()?;
         match (keyword, &mut item.task) {
@@ -182,7 +183,7 @@ impl Reader {
         }
     }
 
-    /// Reads a line that is not words alone.
+    /// Parses a line that does more than set a bilingual text.
     fn fact(
         &mut self,
         line: &mut Line<'_>,
@@ -311,7 +312,7 @@ impl Reader {
     }
 }
 
-/// The sentence read last must be there in both languages.
+/// Checks that the lesson's last caption has been given in both languages.
 fn end_step(lesson: &Lesson) -> Parsed<()> {
     lesson.steps.last().map_or(Ok(()), |step| has_both(&step.say, step.line, "this step", "say"))
 }
@@ -332,7 +333,7 @@ fn is_whole(question: &Question) -> Parsed<()> {
     })
 }
 
-/// A name that is good in an address.
+/// Parses a name, which must be usable in a URL.
 fn name(line: &mut Line<'_>) -> Parsed<String> {
     const EXPECTED: &str = "a name of small letters, digits and hyphens";
     let word = line.word(EXPECTED)?;

@@ -40,13 +40,14 @@ pub struct Quiz {
     pub kind: QuizKind,
     /// The client and the key of a read.
     pub read: Option<(String, String)>,
-    /// The moment to ask at: after the faults and calls that nobody could foresee.
+    /// The step at which to ask the question: after any faults and client requests that the user could not
+    /// foresee.
     pub from: u64,
     /// The moment that answers it.
     pub at: u64,
     /// Names of nodes, or results of the read.
     pub choices: Vec<String>,
-    /// The place of the choice that comes true.
+    /// The index of the correct answer in `choices`.
     pub right: usize,
 }
 
@@ -91,7 +92,8 @@ pub fn quiz(timeline: &Timeline) -> Option<Quiz> {
 
 fn leads(world: &World, node: NodeId) -> bool {
     let view = world.node_view(node);
-    // Coordinators and other roles have a leader's shape, too.
+    // The role is checked too, because coordinators and other roles are drawn with the same shape as a
+    // leader.
     world.status(node) == Status::Up && view.shape == Shape::Double && view.role == "leader"
 }
 
@@ -109,7 +111,7 @@ fn of_read(world: &World, from: u64) -> Option<Quiz> {
     let writes = records.iter().rev().filter_map(written).take(WRITES_MAX);
     let outcomes = writes.chain([Outcome::Absent, end.outcome.clone()]);
     let mut choices: Vec<String> = outcomes.map(|outcome| outcome.to_string()).collect();
-    // Shuffled, so that the place does not give the answer away.
+    // Shuffle the choices, so that their order does not reveal the answer.
     compact_sort::by_number(&mut choices, |choice| hash_of(&(choice, at)));
     choices.dedup();
     let right = choices.iter().position(|choice| *choice == end.outcome.to_string())?;

@@ -30,9 +30,10 @@ pub struct StepReason {
     pub sent: Vec<&'static str>,
     /// The rules that would have decided something, had they been on.
     pub missed: Vec<&'static str>,
-    /// The first later step that depends on it, from one; `None` where only the last state does.
+    /// The number, counted from one, of the first later step that depends on this step; `None` if only the
+    /// final state does.
     pub needed_by: Option<u32>,
-    /// True if that step is impossible without it, false if it has another effect.
+    /// True if the step `needed_by` is impossible without this step, false if it only has a different effect.
     pub enables: bool,
 }
 

@@ -4,7 +4,7 @@ use include_dir::{Dir, include_dir};
 
 static COURSE: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/content/course");
 
-/// The folder with all of them.
+/// The embedded directory that holds the built-in chapters.
 pub fn folder() -> &'static Dir<'static> {
     &COURSE
 }

@@ -14,13 +14,14 @@ use crate::scenario::{Scenario, TextError, expect, presets, text};
 use crate::timeline::{BranchId, Timeline};
 use crate::world::World;
 
-/// The number of actions for which a scenario with challenges is left alone.
+/// The number of actions for which a scenario is played without user input, to check that waiting alone does
+/// not solve a challenge.
 const WAITING_ACTIONS: u32 = 1_000;
 
-/// Something that a chapter says and that is not so.
+/// A diagnostic about a claim in a chapter that is false.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Complaint {
-    /// The line that says it.
+    /// The line of the false claim.
     pub line: u32,
     /// The finding, in words.
     pub message: Phrase,
@@ -32,8 +33,9 @@ impl fmt::Display for Complaint {
     }
 }
 
-/// Everything that is not so: a moment that the run has not, a claim that does not hold, a question of which
-/// not exactly one choice is right, a challenge that is reached at its start or not by its solution.
+/// Returns all errors in a chapter: a step that the run does not have, a claim that does not hold, a question
+/// without exactly one correct choice, or a challenge whose goal holds at its start or is not reached by its
+/// solution.
 pub fn verify(chapter: &Chapter) -> Vec<Complaint> {
     chapter.items.iter().flat_map(|item| verify_item(item, &|| None)).map(Complaint::from).collect()
 }
@@ -45,7 +47,7 @@ pub struct Finding {
 }
 
 impl Finding {
-    /// The check was cut short if it `is_stopped`.
+    /// Creates a finding. `is_stopped` means that the check was cut short.
     fn new(line: u32, message: Phrase, is_stopped: bool) -> Self {
         let conclusion = match is_stopped {
             true => Conclusion::inconclusive(LIMIT, message),
@@ -79,7 +81,8 @@ pub fn verify_item(item: &Item, stop: Stop<'_>) -> Vec<Finding> {
             let complaints = reviewed.unwrap_or_else(|wrong| {
                 vec![Complaint { line: wrong.line, message: wrong.message }]
             });
-            // The directives from the name on were added by the chapter's reader.
+            // The chapter's parser appended the directives from `#: id` on, so they have no line in the
+            // chapter.
             let own = program.lines().take_while(|line| !line.starts_with("#: id ")).count();
             for Complaint { line, message } in complaints {
                 let is_own = line as usize <= own;
@@ -124,7 +127,7 @@ fn of_lesson(lesson: &Lesson, complain: &mut dyn FnMut(u32, Phrase)) -> Result<(
     Ok(())
 }
 
-/// Exactly one choice is right.
+/// Checks that exactly one choice of a question is correct in `world`.
 fn of_question(question: &Question, scenario: &Scenario, world: &World) -> Result<(), Phrase> {
     let mut right = Vec::new();
     for choice in &question.choices {
@@ -195,7 +198,7 @@ pub fn verify_blocks(scenario: &Scenario) -> Vec<Complaint> {
     verify_challenges(scenario, &|| None).into_iter().map(Complaint::from).collect()
 }
 
-/// Like [`verify_blocks`], and tells a failure from a challenge that was not checked.
+/// Like [`verify_blocks`], but distinguishes a failed challenge from one that was not checked.
 pub fn verify_challenges(scenario: &Scenario, stop: Stop<'_>) -> Vec<Finding> {
     let play = match Play::read(scenario) {
         Ok(play) => play,

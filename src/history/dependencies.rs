@@ -37,7 +37,7 @@ pub(super) fn owner(history: &History, steps: &[ScheduleStep], at: usize) -> Opt
 }
 
 impl<'a> Dependencies<'a> {
-    /// `history` is that of these steps.
+    /// Computes the dependencies of a schedule. `history` must be the history made from `steps`.
     pub fn of(history: &History, steps: &'a [ScheduleStep]) -> Self {
         let is_committed = |record: &usize| history.records[*record].answer == Answer::Done;
         let owners: Vec<_> =

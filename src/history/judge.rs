@@ -1,17 +1,17 @@
-//! From what clients of a run saw to a history that can be judged.
+//! Converts what the clients of a run observed into a history for the consistency checker.
 //!
-//! The order of events is that of the actions. A client that gave up goes on in a new session, and
-//! the operation it gave up stays open. A run has no type of object: it is that of its operations,
-//! and a store where they are of several.
+//! Events are ordered like the run's actions. A client that gave up continues in a new session, and the
+//! abandoned operation stays pending. A run declares no object type: the type is inferred from its
+//! operations, and is a store if they belong to several types.
 //!
-//! Keys hold at first what the disks told at the beginning; a value that only some copies told is an
-//! open operation of somebody before the run, called before all others.
+//! The initial value of a key is the one that the disks reported at the start. A value that only some
+//! replicas reported becomes a pending operation from before the run, invoked before all others.
 //!
-//! A stamp writes what a clock says and answers that it did. What it wrote is what was read of its
-//! key although nothing else wrote it; where nobody read that, it is a value of its own. With two
-//! stamps of one key, or operations that build on what is there, it could be one or the other, and
-//! such a run is not judged. Siblings that one read returns are several values, each of which somebody
-//! wrote.
+//! A stamp operation writes a clock reading and returns only an acknowledgement. Its value is taken to be the
+//! one that was read from its key although no other operation wrote it; if nobody read such a value, it gets
+//! a unique one. With two stamps of one key, or with operations that build on the existing value, this is
+//! ambiguous, and the run is not checked. Siblings returned by one read count as several values, each of
+//! which somebody wrote.
 
 use crate::history::OperationRecord;
 use crate::model::ids::ClientId;
@@ -23,14 +23,14 @@ use stdx::sorted_map::SortedSet;
 
 /// The client whose operations were called before the run.
 const BEFORE: u32 = u32::MAX;
-/// Its name.
+/// The display name of the client `BEFORE`.
 const BEFORE_NAME: &str = "before the run";
 
-/// The history of a world's clients. Where none has sent a request, that of the schedule which source code
-/// may show.
+/// Returns the history of a world's clients and its object type. If no client has sent a request, uses the
+/// transaction schedule that the protocol's source code may show.
 ///
 /// # Errors
-/// Says why it cannot be judged.
+/// The reason why the history cannot be checked.
 pub fn from_world(world: &crate::world::World) -> Result<(History, Object), &'static str> {
     let records = world.history().records();
     let Some(schedule) = records.is_empty().then(|| world.schedule()).flatten() else {
@@ -102,7 +102,7 @@ pub fn from_run(run: &[OperationRecord], past: &Past) -> Result<(History, Object
     Ok((history, object))
 }
 
-/// The type of object that has the operations of all these.
+/// The object type that supports the operations of all types in `objects`.
 fn object_of(objects: &SortedSet<Object>, history: &History) -> Object {
     let transacts = |record: &Record| {
         matches!(record.command, Command::Read | Command::Write(_) | Command::Transaction(_))
@@ -117,7 +117,7 @@ fn object_of(objects: &SortedSet<Object>, history: &History) -> Object {
     }
 }
 
-/// The type of object that an operation needs, what it is about, and what it asks.
+/// Translates a client operation for the checker: the object type that it needs, its key, and its command.
 fn command(
     operation: &Operation,
     run: &[OperationRecord],
@@ -189,7 +189,7 @@ fn stamped(key: &Text, run: &[OperationRecord], past: &Past) -> Result<Text, &'s
     if stamps > 1 {
         return Err("what each of two stamps of a key wrote does not show");
     }
-    // One that no other operation can write, since it has more characters than a value may have.
+    // No other operation can write this placeholder, since it is longer than a value may be.
     let unread = || Text::from("the time, which nobody came to read");
     Ok(found
         .iter()

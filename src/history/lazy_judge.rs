@@ -1,5 +1,5 @@
-//! Judging is code that a page fetches when it first needs it, so whoever judges a run goes through
-//! here. Natively it is always there.
+//! The entry point for checking a run's history. The page loads the checker's code on first use, so all
+//! callers go through this module. Native builds always contain the checker.
 
 use std::sync::OnceLock;
 
@@ -11,7 +11,7 @@ use consistency::{Limits, Model, Verdict, judge};
 /// The limits of checking a run's history: the page waits for the result.
 const RUN_LIMITS: Limits = Limits { steps: 5_000_000, memory_bytes: 64 << 20 };
 
-/// The entry points of that code.
+/// The entry points of the lazily loaded history checker.
 struct Judge {
     verdict: fn(&World, Model) -> Result<Verdict, &'static str>,
     lack: fn(&World) -> Option<&'static str>,
@@ -30,7 +30,8 @@ pub fn judge_run(world: &World, model: Model) -> Result<Verdict, &'static str> {
     }
 }
 
-/// Why what clients saw of a run is no evidence that a model holds, by the rule for recorded histories.
+/// The reason why a run's client history is no evidence that a consistency model holds, by the rule for
+/// recorded histories; `None` if it is evidence.
 pub(crate) fn lack_of_evidence(world: &World) -> Option<&'static str> {
     judge_of_runs().map_or(Some(NO_JUDGE), |judge| (judge.lack)(world))
 }
@@ -51,20 +52,21 @@ pub(crate) fn earned_verdict(world: &World, model: Model) -> Result<Verdict, &'s
     })
 }
 
-/// True if judging is possible.
+/// True if the history checker's code is available.
 pub fn can_judge() -> bool {
     judge_of_runs().is_some()
 }
 
-/// Makes sure that histories can be judged.
+/// Checks that the history checker's code is loaded.
 ///
 /// # Errors
-/// They cannot, in words; it is noted.
+/// A message that it is not loaded. The request for it is recorded, so that the page can fetch it.
 pub fn judge_is_ready() -> Result<(), &'static str> {
     if can_judge() { Ok(()) } else { Err(ask_for_judge()) }
 }
 
-/// From now on it is. The only place of the page's core that knows the judge's code.
+/// Registers the history checker as loaded. This is the only place in the page's core that refers to the
+/// checker's code.
 pub fn set_judge() {
     // Without `black_box`, the optimiser would call the checker directly, and every part would contain it.
     JUDGE.get_or_init(|| std::hint::black_box(&Judge { verdict: judged, lack }));

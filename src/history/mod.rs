@@ -1,5 +1,5 @@
-//! The clients' history of a run, judged: by the protocol's promise, by any consistency model, and by how
-//! stale it was. Nothing else of the run is read.
+//! Checks the client history of a run: against the protocol's guarantee, against any consistency model, and
+//! for staleness. Nothing else of the run is read.
 
 pub mod dependencies;
 mod judge;

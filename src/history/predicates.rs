@@ -94,7 +94,8 @@ impl<'a> DerivedRow<'a> {
             let matches = row.matches(step);
             match row.last_change(steps, at).map(|place| (place, &steps[row.changes[place]])) {
                 Some((_, last)) if row.matches(last) == matches => {}
-                // A match that lasts only within one transaction changes no other transaction's miss.
+                // If a row matches only temporarily within one transaction, no other transaction's query is
+                // affected.
                 Some((place, last)) if !matches && last.transaction == step.transaction => {
                     row.changes.remove(place);
                 }

@@ -1,5 +1,6 @@
-//! True if clients get what a protocol promises them: the sweep and the tests judge by this alone. The
-//! promise itself is [`crate::protocol::Protocol::promises`], and the page's sentence begins with its name.
+//! Checks whether clients get the consistency that a protocol guarantees. Sweeps and tests rely on this check
+//! alone. The guarantee itself is [`crate::protocol::Protocol::promises`], and the page's verdict begins with
+//! its name.
 
 use crate::history::{judge_run, lack_of_evidence};
 use crate::world::World;
@@ -25,6 +26,7 @@ pub fn judge_promise(world: &World) -> Result<(Model, Verdict), &'static str> {
 
 /// True if a run's history could have shown that a model is violated.
 pub(crate) fn is_telling(world: &World) -> bool {
-    // A search judges only when a client is answered, so a schedule is no evidence for it.
+    // A search checks the history only when a client gets a response, so a transaction schedule alone is no
+    // evidence in a search.
     !world.history().records().is_empty() && lack_of_evidence(world).is_none()
 }

@@ -58,7 +58,7 @@ struct Version {
 struct Row {
     key: Text,
     initial: Option<Text>,
-    /// In the order of their writes, without the initial value.
+    /// The row's versions in the order in which they were written, without the initial value.
     versions: Vec<Version>,
 }
 

@@ -24,13 +24,15 @@ pub(super) fn in_json(text: &str) -> Result<Target, Phrase> {
             VERSION
         ));
     }
-    // Only the link has the step and the fingerprints. A very long run has none.
+    // The link is preferred, since only it has the current step and the fingerprints. The export of a very
+    // long run has no link.
     let target = export.link.map(Target::Packed).or(export.scenario.map(Target::Text));
     target
         .ok_or_else(|| phrase!("the exported run has neither `{0}` nor `{1}`", "link", "scenario"))
 }
 
-/// The address in a replay. Its other texts are escaped, so its first link is the right one.
+/// Extracts the run's URL from an exported HTML replay. All other text in that file is escaped, so its first
+/// link is the right one.
 pub(super) fn in_replay(html: &str) -> Result<&str, Phrase> {
     let address = html.split_once("<a href=\"").and_then(|(_, rest)| rest.split('"').next());
     address.ok_or_else(|| {

@@ -41,7 +41,7 @@ fn is_scenario_name(name: &str) -> bool {
     name.split_once('/').is_some_and(|(folder, name)| is_protocol(folder) && !is_placeholder(name))
 }
 
-/// As in `?lesson=NAME`, or before the braces of a template.
+/// True if a value is only a placeholder, as in `?lesson=NAME` or before the braces of a template.
 fn is_placeholder(value: &str) -> bool {
     !value.contains(|c: char| c.is_alphanumeric() && !c.is_uppercase())
 }
@@ -50,7 +50,7 @@ fn has_our_content(address: &Address) -> bool {
     let is_page = may_be_our_page(&address.page);
     match Target::of(address) {
         Some(Target::Packed(link)) => {
-            // An anchor of a version goes on with a digit, or is like `v1.x`.
+            // Another site's anchor for a version number continues with a digit, or looks like `v1.x`.
             let payload = link.split_once('.').unwrap_or_default().1;
             let is_word = payload.starts_with(|c: char| c.is_ascii_alphabetic() && c != 'x');
             files::is_packed_run(&link) || is_page && is_word

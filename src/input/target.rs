@@ -1,4 +1,4 @@
-//! The subject of an address or an exported file. Nothing is looked up here, since the page fetches
+//! Determines what a URL or an exported file refers to. Nothing is looked up here, since the page fetches
 //! scenarios and lessons by itself.
 
 use files::Kind;
@@ -25,7 +25,7 @@ pub enum Target {
     Setup(String),
     /// The name of a lesson, challenge or exercise.
     Lesson(String),
-    /// A script of the consistency figure; empty for the first.
+    /// A script for the interactive consistency figure; empty for the first script.
     Script(String),
     /// The name of a built-in comparison, or a link from `c1.` on; empty for the first.
     Comparison(String),
@@ -48,7 +48,7 @@ impl Target {
         Ok((target, address))
     }
 
-    /// Of several subjects the one that the page opens.
+    /// The target that a URL names. If it names several, the one that the page opens.
     pub fn of(address: &Address) -> Option<Target> {
         let get = |name| address.get(name).map(str::to_owned);
         let fragment = address.fragment.clone();

@@ -14,7 +14,7 @@ pub fn add(name: String, lines: Vec<String>) {
     });
 }
 
-/// The strings of a file. A file that has not been added is noted.
+/// Returns the strings of a file. If the file has not been added, records it as missing.
 pub(crate) fn file(name: &str) -> Option<Vec<String>> {
     let found = FILES.with_borrow(|files| files.iter().find(|(known, _)| known == name).cloned());
     if found.is_none() {
@@ -25,7 +25,7 @@ pub(crate) fn file(name: &str) -> Option<Vec<String>> {
     found.map(|(_, lines)| lines)
 }
 
-/// The names that were noted since the last call, separated by spaces.
+/// The names of the files that were found missing since the last call, separated by spaces.
 pub fn take_missing() -> Option<String> {
     Some(MISSING.take()).filter(|names| !names.is_empty())
 }

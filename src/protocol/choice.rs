@@ -1,7 +1,8 @@
-//! A handler's choices, and what else it leaves on record beside its effects.
+//! The nondeterministic choices of a handler, and what else is recorded about its execution besides its
+//! effects.
 //!
-//! An outcome comes from the run ([`crate::model::action::ActionKind::Choose`]) or else from the seed. In a
-//! search it is the first one, and the search calls the handler again for each other.
+//! An outcome is set by the run ([`crate::model::action::ActionKind::Choose`]) or else drawn from the seed. A
+//! search takes the first outcome, and calls the handler again for each of the others.
 
 use std::sync::Arc;
 
@@ -33,7 +34,7 @@ pub struct ChoiceMade {
     pub options: Vec<String>,
 }
 
-/// The record of an action's handlers. No part of a state.
+/// What was recorded while the handlers of one action ran. It is not part of the state.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Record {
     /// In a search, the handler of source code that ran: 0 for `on_start`, then those of messages, timers,
@@ -42,7 +43,7 @@ pub(crate) struct Record {
     pub choices: Vec<ChoiceMade>,
     /// The calls of `choose(…, fair=True)`, in a search.
     pub fair_choices: Vec<(NodeId, language::FairChoice)>,
-    /// True if a choice had too many outcomes to be among those.
+    /// True if a choice had too many outcomes to be listed in `fair_choices`.
     pub has_large_choice: bool,
     pub printed: Vec<String>,
     /// Set by a search before a handler of source code runs, to get its `footprint`.
@@ -54,15 +55,16 @@ pub(crate) struct Record {
     pub timers: Vec<(NodeId, TimerChange)>,
     /// The other nodes that an action on `everyone` has read or written, in the order of their first access.
     pub accessed: Vec<NodeId>,
-    /// True if such an action has changed the fields of its own node.
+    /// True if an action on `everyone` has changed the fields of its own node.
     pub has_written_own: bool,
-    /// The new states of the other nodes that such an action has changed, ascending.
+    /// The new states of the other nodes that an action on `everyone` has changed, in ascending order of
+    /// node.
     pub written: Vec<(NodeId, super::Opaque)>,
     /// The step of a WebAssembly module with its hash, in a search.
     pub module_step: Option<(u64, super::Opaque)>,
 }
 
-/// What the world tells a handler beyond its node.
+/// The information from outside its own node that the simulator gives a handler.
 #[derive(Clone, Copy)]
 pub(crate) struct Oracle<'a> {
     /// The outcomes that are set for the node's next choices.
@@ -76,7 +78,8 @@ pub(crate) struct Oracle<'a> {
     pub definition: &'a Option<Definition>,
 }
 
-/// The outcomes to set in order to get the combination after these choices; `None` after the last one.
+/// Enumerates combinations of choices: returns the outcomes to set for the combination that follows `made`,
+/// or `None` if that was the last.
 pub(crate) fn next_outcomes(made: &[ChoiceMade]) -> Option<Vec<(NodeId, u16)>> {
     let last = made.iter().rposition(|choice| choice.outcome + 1 < choice.count)?;
     let mut next: Vec<_> =

@@ -17,7 +17,7 @@ pub struct Cluster<'a, P: Protocol> {
     pub settings: &'a [u32],
 }
 
-/// The nodes and clients of a cluster, as whoever holds them shows them to checkers.
+/// Read access to the nodes and clients of a cluster, which their owner provides to the invariant checkers.
 pub(crate) trait Members {
     /// The number of nodes.
     fn node_count(&self) -> u16;
@@ -39,7 +39,7 @@ pub(crate) trait Members {
     fn is_invented(&self, request: &crate::protocol::Request) -> bool;
 }
 
-/// A cluster before the protocol's types are known.
+/// The type-erased form of `Cluster`.
 #[derive(Clone, Copy)]
 pub struct ClusterState<'a> {
     pub(crate) members: &'a dyn Members,
@@ -47,7 +47,8 @@ pub struct ClusterState<'a> {
     pub(crate) replies: &'a [(ClientId, Reply)],
     pub(crate) rules: RuleSet,
     pub(crate) settings: &'a [u32],
-    /// A bit for each property, by its place, whose reason nobody will read.
+    /// A bit mask, by property index, of the properties whose violation needs no explanation because nobody
+    /// will read it.
     pub(crate) unexplained: u64,
     pub(crate) variables: &'a GhostVariables,
     pub(crate) now_ms: u64,
@@ -103,9 +104,9 @@ impl<'a, P: Protocol> Cluster<'a, P> {
         self.state.replies
     }
 
-    /// The freshest place in the agreed order that had been acknowledged to anyone when the
-    /// operation that `reply` answers was invoked: an answer from before it is stale. `None` where
-    /// the client no longer waits for it.
+    /// The highest log position that had been acknowledged to any client when the operation that `reply`
+    /// answers was invoked. A response based on an earlier position is stale. `None` if the client no longer
+    /// waits for the reply.
     pub fn floor(&self, client: ClientId, reply: &Reply) -> Option<u64> {
         self.state.members.floor(client, reply)
     }

@@ -21,7 +21,8 @@ pub(crate) struct Effects {
     pub(crate) sends: Vec<(NodeId, Opaque)>,
     pub(crate) replies: Vec<(ClientId, Reply)>,
     pub(crate) timers: Vec<TimerChange>,
-    /// The longest timer of the last handler that changed a timer: its most and least milliseconds.
+    /// The longest timer armed by the last handler that changed a timer: its maximum and minimum delay in
+    /// milliseconds, and its id.
     pub(crate) longest_armed: Option<(u32, u32, TimerId)>,
     pub(crate) executions: Vec<Execution>,
     pub(crate) applied: RuleSet,
@@ -31,7 +32,7 @@ pub(crate) struct Effects {
     pub(crate) refused: Option<Phrase>,
     pub(crate) outcomes_used: usize,
     pub(crate) peers: Vec<source_code::Peer>,
-    /// These two are the world's, lent for the call.
+    /// This field and the next belong to the world, which lends them for the duration of the call.
     pub(crate) record: Option<Arc<choice::Record>>,
     pub(crate) variables: source_code::GhostVariables,
 }
@@ -43,7 +44,8 @@ pub(crate) enum TimerChange {
     Disarm(TimerId),
 }
 
-/// A handler's surroundings: who and when it is, which rules hold, and where effects go.
+/// The context of a handler call: the node's id and clock, the enabled rules, and the collector of the
+/// handler's effects.
 pub struct Context<'a, P: Protocol> {
     /// The node whose handler runs.
     pub me: NodeId,
@@ -64,17 +66,17 @@ pub struct Context<'a, P: Protocol> {
     protocol: PhantomData<P>,
 }
 
-/// The key of a handler's random draws, beside the event.
+/// The values that, together with the event, determine a handler's random draws.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Chance {
     pub(crate) seed: u64,
-    /// The true moment.
+    /// The global simulated time in milliseconds, as opposed to a node's clock.
     pub(crate) now_ms: u64,
     /// The number of clients there are.
     pub(crate) clients: u8,
 }
 
-/// A context before the protocol's types are known.
+/// The type-erased form of `Context`.
 pub(crate) struct Surroundings<'a> {
     pub(crate) me: NodeId,
     pub(crate) node_count: u16,
@@ -130,9 +132,9 @@ impl<'a, P: Protocol> Context<'a, P> {
         on
     }
 
-    /// A random word that the world draws for a text that asks for one: by the node, the moment, what the
-    /// handler is called for, how often it has asked, and how often that event has drawn at this moment
-    /// before. So it is the same in every replay.
+    /// Returns a random number for a user-defined protocol. It is determined by the node, the time, the event
+    /// being handled, the number of draws the handler has made, and how often that event has drawn at this
+    /// time before. So it is the same in every replay.
     pub fn draw(&self, event: u64, count: u64) -> u64 {
         let asker = self.draws.repetitions(event) << 48 | u64::from(self.me.0) << 32;
         let key = [asker | count, self.chance.now_ms, event];
@@ -191,7 +193,7 @@ impl<'a, P: Protocol> Context<'a, P> {
 
     /// Sends a message to every other node.
     pub fn broadcast(&mut self, message: &P::Message) {
-        // The copies are the same message: it is held once.
+        // All receivers share one allocation of the message.
         let message: Opaque = Arc::new(message.clone());
         for to in self.others() {
             self.effects.sends.push((to, Arc::clone(&message)));
@@ -214,7 +216,7 @@ impl<'a, P: Protocol> Context<'a, P> {
         self.reply_with(request, answer, None);
     }
 
-    /// Answers a request of before, by its session and its number in that.
+    /// Answers an earlier request, identified by its session and its sequence number in that session.
     pub fn reply_to(&mut self, client: ClientId, request: (u32, u32), answer: Answer) {
         let (session, sequence) = request;
         self.effects
@@ -229,9 +231,9 @@ impl<'a, P: Protocol> Context<'a, P> {
         self.effects.replies.push((request.client, reply));
     }
 
-    /// Refuses an operator's command, and tells him why in a sentence without an end: `n4 is a member
-    /// already`. The handler has changed nothing and asked for nothing. Or gives up one that waited, when
-    /// something else happens that keeps it from being carried out.
+    /// Refuses an operator's command. `reason` is a sentence without a full stop, such as `n4 is a member
+    /// already`. The handler must have changed nothing and requested no effects. Also used to abandon a
+    /// pending command when a later event keeps it from being carried out.
     pub fn refuse(&mut self, reason: Phrase) {
         self.effects.refused = Some(reason);
     }

@@ -1,4 +1,5 @@
-//! A protocol that a text defines: what a world needs of it beside the machine that runs all such texts.
+//! The definition of a user-defined protocol: what a world needs to know about it, besides the interpreter
+//! that runs all such protocols.
 
 use std::fmt;
 use std::sync::Arc;
@@ -15,14 +16,14 @@ use crate::protocol::{Descriptor, Opaque};
 use crate::protocol::{Protocol, machine::Typed};
 use consistency::Model;
 
-/// A protocol's text that has been read. Two are equal where their texts are.
+/// The parsed source code of a protocol. Two definitions are equal if their source code is.
 #[derive(Clone)]
 pub struct Definition {
     pub(crate) source: Text,
     pub(crate) version: u32,
     pub(crate) descriptor: &'static Descriptor,
     pub(crate) promised: Option<Model>,
-    /// True if the text says which messages a liar can make.
+    /// True if the source code declares which messages a Byzantine node can forge.
     pub(crate) has_lies: bool,
     /// True if the text calls `random` or `choose`.
     pub(crate) is_randomised: bool,
@@ -30,7 +31,7 @@ pub struct Definition {
     pub cut: Option<Text>,
     pub(crate) names: Arc<[Name]>,
     pub(crate) declarations: Arc<Declarations>,
-    /// The disk of a node that never ran; it knows the text.
+    /// The initial disk of a node that has never run. It carries a reference to the protocol's code.
     pub(crate) disk: Opaque,
     /// The machine of a native protocol: one that a Rust program brings through [`crate::api`]. It has no
     /// text.
@@ -42,11 +43,12 @@ pub struct Definition {
 #[derive(Clone, Default)]
 pub(crate) struct Declarations {
     pub code: Option<Arc<dyn SourceCode>>,
-    /// In place of source code. The text is then its name.
+    /// The WebAssembly module that is run instead of source code, if any. The definition's source text is
+    /// then the module's name.
     pub module: Option<Arc<dyn NodeModule>>,
     /// If the text lists its own steps, its run for each value of the first setting.
     pub scripted: Option<Vec<ScriptedRun>>,
-    /// Only in the copy of a world in which a step is traced.
+    /// The debugger. It is set only in the copy of a world in which a step is traced.
     pub debugger: Option<Arc<dyn Debugger>>,
     /// True if a property has the input `messages`.
     pub reads_messages: bool,
@@ -76,7 +78,7 @@ pub(crate) struct Declarations {
 pub(crate) type ScriptedRun = Result<Vec<u8>, Fault>;
 
 impl Definition {
-    /// One without a text, which declares nothing.
+    /// Creates a definition without source code or declarations.
     pub(crate) fn new(descriptor: &'static Descriptor, disk: Opaque) -> Self {
         Definition {
             source: "".into(),
@@ -131,7 +133,7 @@ impl Definition {
         Some(self.declarations.code.as_ref()?.program().design())
     }
 
-    /// All that is wrong with other source code in the same language.
+    /// Returns all errors in `text`, which is other source code in the same language as this definition.
     pub fn faults(&self, text: &str) -> Vec<Fault> {
         self.declarations.code.as_ref().map_or_else(Vec::new, |code| code.faults(text))
     }
@@ -181,13 +183,13 @@ pub enum Source<'a> {
     Text(&'a str, u32),
     /// A text that a user has just written, and that is in the latest version of its language.
     New(&'a str),
-    /// A text that ships with the playground.
+    /// The name of source code that is built into the playground.
     Named(&'a str),
-    /// The text of a scenario that brings none.
+    /// The default source code, for a scenario that includes none.
     Usual,
 }
 
-/// Something wrong with a protocol's text.
+/// An error in a protocol's source code.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault {
     /// The line, from one.

@@ -1,6 +1,6 @@
-//! A protocol's description in words, and the macros for its rules and settings: each once, with its
-//! number, its name in code and its words, so that the number, the constant and the entry of the descriptor
-//! cannot drift apart.
+//! The protocol descriptor, and the macros that declare a protocol's rules and settings. Each is declared
+//! once, with its number, its name in code and its description, so that the number, the constant and the
+//! descriptor's entry cannot drift apart.
 
 use serde::Serialize;
 
@@ -24,7 +24,7 @@ macro_rules! rules {
 }
 pub(crate) use rules;
 
-/// Declares settings: a constant for the place of each, and `SETTINGS`, in that order.
+/// Declares settings: a constant for the index of each, and `SETTINGS`, in that order.
 macro_rules! settings {
     ($($number:literal $name:ident $id:literal $default:literal $range:expr, $text:literal;)*) => {
         $(#[doc = $text] pub const $name: u8 = $number;)*
@@ -98,7 +98,7 @@ pub enum Tone {
     Vote,
     /// Concerns a client.
     Client,
-    /// Concerns the making or breaking of leadership otherwise.
+    /// Concerns gaining or losing leadership, other than by voting.
     Control,
 }
 
@@ -114,7 +114,7 @@ pub struct TimerKind {
     pub text: &'static str,
 }
 
-/// Something an operator can tell one node to do about another.
+/// A command that an operator can give to one node, with another node as its argument.
 #[derive(Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct CommandKind {
@@ -125,19 +125,19 @@ pub struct CommandKind {
     pub text: &'static str,
 }
 
-/// A sentence of the paper that its proof needs, with a switch.
+/// A rule from the protocol's paper that its correctness proof needs, and that the user can switch off.
 #[derive(Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Rule {
     /// Stable name in scenarios.
     pub id: &'static str,
-    /// Its source.
+    /// Where the rule is stated in the literature.
     #[serde(serialize_with = "text::name")]
     pub source: &'static str,
     /// Its text.
     #[serde(serialize_with = "text::name")]
     pub text: &'static str,
-    /// The harm without it.
+    /// A description of what goes wrong when the rule is switched off.
     #[serde(serialize_with = "text::name")]
     pub without: &'static str,
     /// The ids of the invariants it protects.
@@ -150,7 +150,7 @@ pub struct Rule {
 pub struct Invariant {
     /// Stable name in scenarios.
     pub id: &'static str,
-    /// Its source.
+    /// Where the invariant is stated in the literature.
     #[serde(serialize_with = "text::name")]
     pub source: &'static str,
     /// Its text.
@@ -203,7 +203,7 @@ impl Setting {
         }
     }
 
-    /// A value as its word.
+    /// Formats a value of the setting as it is written in a scenario.
     pub fn print(&self, value: u32) -> String {
         match self.range {
             SettingRange::Number(..) => value.to_string(),
@@ -234,22 +234,22 @@ impl Descriptor {
         place(self.timers, |timer| timer.name == name).map(TimerId)
     }
 
-    /// The place of the invariant of that id.
+    /// The index of the invariant with this id.
     pub fn invariant(&self, id: &str) -> Option<u8> {
         place(self.invariants, |invariant| invariant.id == id)
     }
 
-    /// The place of the setting of that id.
+    /// The index of the setting with this id.
     pub fn setting(&self, id: &str) -> Option<u8> {
         place(self.settings, |setting| setting.id == id)
     }
 
-    /// The place of the command of that name.
+    /// The index of the command with this name.
     pub fn command(&self, name: &str) -> Option<u8> {
         place(self.commands, |command| command.name == name)
     }
 
-    /// The place of the message kind of that name, among the protocol's kinds.
+    /// The index of the message kind with this name, among the protocol's kinds.
     pub fn message(&self, name: &str) -> Option<u8> {
         place(self.messages, |message| message.name == name)
     }

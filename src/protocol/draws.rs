@@ -1,5 +1,6 @@
-//! Repeated random draws. A draw is keyed by node, moment and event. Where time stands still, in a search or
-//! in a run stepped by hand, one event recurs at one moment; so its repetitions are part of the key.
+//! Counts repeated random draws. A draw is keyed by node, time and event. When time does not advance, in a
+//! search or in a manually stepped run, the same event can recur at the same time, so its repetition count is
+//! part of the key.
 
 use std::sync::OnceLock;
 
@@ -9,7 +10,8 @@ use stdx::stable_hash::scramble;
 /// have infinitely many states.
 const PERIOD: u8 = 64;
 
-/// The events for which a node has drawn at its latest moment of drawing, with their counts.
+/// The events for which a node drew random numbers at the latest time at which it drew any, with a count for
+/// each.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Drawn {
     at_ms: u64,
@@ -17,7 +19,7 @@ pub(crate) struct Drawn {
 }
 
 impl Drawn {
-    /// The events of this moment.
+    /// The events for which the node has drawn at time `now_ms`, with their counts.
     pub fn at(&self, now_ms: u64) -> &[(u64, u8)] {
         if self.at_ms == now_ms { &self.events } else { &[] }
     }
@@ -33,7 +35,7 @@ impl Drawn {
         }
     }
 
-    /// Its part of a searched state; zero where nothing was drawn.
+    /// The contribution of these counts to the hash of a search state; zero if nothing was drawn.
     pub fn sum(&self, now_ms: u64) -> u64 {
         let part = |(event, count): &(u64, u8)| scramble(*event).wrapping_mul(u64::from(*count));
         self.at(now_ms).iter().map(part).fold(0, u64::wrapping_add)
@@ -47,12 +49,14 @@ pub(crate) struct Draws<'a> {
 }
 
 impl<'a> Draws<'a> {
-    /// None yet, after these of the same moment.
+    /// Starts a handler call that has not drawn yet. `before` holds the counts of earlier draws at the same
+    /// time.
     pub fn after(before: &'a [(u64, u8)]) -> Self {
         Draws { before, event: OnceLock::new() }
     }
 
-    /// The number of earlier calls that drew for the event that this call names first.
+    /// The number of earlier handler calls that drew for this call's event. The first `event` passed in fixes
+    /// that event for the whole call.
     pub fn repetitions(&self, event: u64) -> u64 {
         let event = self.event.get_or_init(|| event);
         self.before
@@ -61,7 +65,7 @@ impl<'a> Draws<'a> {
             .map_or(0, |(_, count)| u64::from(*count))
     }
 
-    /// That event, if the handler drew.
+    /// The event for which the handler drew; `None` if it drew nothing.
     pub fn event(self) -> Option<u64> {
         self.event.into_inner()
     }

@@ -1,9 +1,9 @@
-//! The object-safe face of a protocol. The world holds nodes, disks, messages and history variables
-//! without knowing their types, so that it and everything above it is compiled once; a protocol
-//! itself is written against [`Protocol`] and stays fully typed.
+//! The object-safe interface of a protocol. The world holds nodes, disks, messages and history variables
+//! without knowing their types, so that it and everything above it is compiled once; a protocol itself is
+//! written against [`Protocol`] and stays fully typed.
 //!
-//! Only [`Typed`] crosses the border: what the world hands back to a machine is always what the same
-//! machine handed out before.
+//! Only [`Typed`] converts between the typed and the type-erased values. The world always passes a machine
+//! only values that the same machine created.
 
 use std::any::Any;
 use std::hash::Hash;
@@ -36,7 +36,7 @@ pub(crate) enum Input<'a> {
     },
     Timer(TimerId),
     Request(&'a Request),
-    /// Of a client that asked another node first.
+    /// A request from a client that sent it to another node first.
     RepeatedRequest(&'a Request),
     Command {
         command: u8,
@@ -55,11 +55,11 @@ pub(crate) trait Machine: Renamer {
     fn promises(&self, nodes: u16, settings: &[u32]) -> Model;
     /// True if handlers make random choices.
     fn is_randomised(&self, nodes: u16, settings: &[u32]) -> bool;
-    /// The arithmetic that safety rests on.
+    /// The conditions on which safety depends, such as `R + W > N`, with this cluster's numbers.
     fn formulas(&self, nodes: u16, settings: &[u32]) -> Vec<Formula>;
-    /// Reads a text that defines a protocol, where the machine runs such texts.
+    /// Parses the source code of a user-defined protocol; `None` if this machine does not run source code.
     fn define(&self, source: Source<'_>) -> Option<Result<Definition, Fault>>;
-    /// An initial disk from its words, and the disk of a node that never ran.
+    /// Parses an initial disk from the words of a scenario. `empty` is the disk of a node that never ran.
     ///
     /// # Errors
     /// Says what was expected.
@@ -80,13 +80,13 @@ pub(crate) trait Machine: Renamer {
     fn overrules(&self, command: u8) -> bool;
     /// True if a node must know that a client asked another one first.
     fn tells_repeats(&self, operation: &Operation) -> bool;
-    /// The disk as the node believes it to be, copied.
+    /// A copy of the node's disk as the node sees it, including writes that are not durable yet.
     fn disk_of(&self, node: &Opaque) -> Opaque;
     /// The disk as the node believes it to be.
     fn disk<'a>(&self, node: &'a Opaque) -> &'a dyn Any;
     /// The part of a disk that survives a crash.
     fn surviving(&self, disk: &dyn Any, rules: RuleSet) -> Opaque;
-    /// The memory of a node, disk or message, in values.
+    /// The size of a node, disk or message, as the number of values that it holds.
     fn values_in(&self, state: &dyn Any) -> u64;
     /// True if sending a message must wait for the disk.
     fn waits_for_disk(&self, message: &Opaque, rules: RuleSet) -> bool;
@@ -94,13 +94,13 @@ pub(crate) trait Machine: Renamer {
     fn reply_waits_for_disk(&self, rules: RuleSet) -> bool;
     /// True if a message can never matter again.
     fn is_dead(&self, node: &Opaque, message: &Opaque, rules: RuleSet) -> bool;
-    /// True if a message is of a period that is over for its receiver.
+    /// True if a message belongs to an epoch (term, ballot or view) that its receiver has already left.
     fn is_late(&self, node: &Opaque, message: &Opaque) -> bool;
-    /// True if nodes are alike.
+    /// True if the nodes are symmetric, so that a search may permute them.
     fn are_alike(&self, nodes: u16, settings: &[u32]) -> bool;
-    /// True if a written value is like any other.
+    /// True if a value that a client writes is interchangeable with other values, for symmetry reduction.
     fn is_like_others(&self, value: &str, settings: &[u32]) -> bool;
-    /// Brings the history variables up to date and reports what is false.
+    /// Updates the history variables and reports each violated invariant.
     fn observe(
         &self,
         ghost: &mut Opaque,
@@ -108,20 +108,20 @@ pub(crate) trait Machine: Renamer {
         touched: NodeId,
         report: &mut dyn FnMut(u8, Phrase),
     );
-    /// True if history variables are the same wherever their hash is.
+    /// True if the hash of the history variables covers all of their content.
     fn hashes_all(&self) -> bool;
     /// The history variables, printed by `Debug`.
     #[cfg(test)]
     fn debugged(&self, ghost: &Opaque) -> String;
-    /// True if history variables are the very same, as far as that is seen at a glance.
+    /// True if a cheap check shows that two sets of history variables are identical. False proves nothing.
     fn are_same(&self, one: &Opaque, other: &Opaque) -> bool;
     /// The liveness condition that is not true yet, but must be after all repairs.
     fn awaited(&self, cluster: ClusterState<'_>) -> Option<Phrase>;
-    /// True if the owner of a disk is a liar.
+    /// True if the node that owns this disk is Byzantine.
     fn is_liar(&self, disk: &dyn Any) -> bool;
-    /// The messages that a liar can make now, in words.
+    /// Descriptions of the messages that a Byzantine node can forge now.
     fn lies(&self, cluster: ClusterState<'_>, liar: NodeId) -> Result<Vec<Text>, Phrase>;
-    /// The message for such words.
+    /// Builds the forged message for one of the descriptions that `lies` returns.
     fn forge(&self, cluster: ClusterState<'_>, liar: NodeId, claim: &str)
     -> Result<Opaque, Phrase>;
     /// Measurements over the cluster.
@@ -130,7 +130,7 @@ pub(crate) trait Machine: Renamer {
     fn view(&self, node: &Opaque) -> NodeView;
     /// The view of a disk alone.
     fn disk_view(&self, disk: &dyn Any) -> NodeView;
-    /// A node's card.
+    /// The data for drawing one node, from its own state alone.
     fn node_picture(
         &self,
         owner: Owner<'_>,
@@ -146,7 +146,7 @@ pub(crate) trait Machine: Renamer {
         recent: RecentSteps<'_>,
         sent: &[(NodeId, &Opaque)],
     ) -> Option<LaneAdditions>;
-    /// The mistakes in the source of the figure that show in the last of the steps.
+    /// The errors that the figure's source code raises in the last of the given steps.
     fn figure_failures(
         &self,
         recent: RecentSteps<'_>,
@@ -156,21 +156,23 @@ pub(crate) trait Machine: Renamer {
     fn wording(&self, step: &NodeStep<'_>) -> Option<Wording>;
     /// Turns the values of a view into words for a reader.
     fn put_in_words(&self, view: &mut NodeView, disk: &dyn Any, node: Option<&Opaque>, nodes: u16);
-    /// The same for the fields of a message.
+    /// Turns the values of a message's fields into words for a reader.
     fn put_fields_in_words(&self, fields: &mut [Field], message: &Opaque, nodes: u16);
-    /// Whether an invariant needs a rule, where that is not as the rule says.
+    /// Whether some invariant depends on a rule under these settings; `None` if the rule's `protects` list
+    /// already says so correctly.
     fn is_safety_rule(&self, rule: RuleId, settings: &[u32]) -> Option<bool>;
-    /// The log that scenarios speak of, of a disk and the node that runs from it.
+    /// The complete log that a scenario's expectations refer to, from a disk and its node, if that is
+    /// running.
     fn whole_log(&self, disk: &dyn Any, node: Option<&Opaque>) -> Option<WholeLog>;
     /// A field that a view may leave out.
     fn fact(&self, disk: &dyn Any, name: &str) -> Option<String>;
-    /// True if a node comes to hold the same value of a key as others.
+    /// True if a node is one of the replicas that should converge on the same value of a key.
     fn keeps_copy(&self, node: &Opaque, key: &str, owner: &Owner<'_>) -> bool;
     /// The view of a message.
     fn label(&self, message: &Opaque) -> MessageLabel;
-    /// The period that a message is about.
+    /// The epoch (term, ballot, view or version) that a message belongs to.
     fn period_of(&self, message: &Opaque) -> u64;
-    /// The place of a message's kind.
+    /// The index of a message's kind in the descriptor.
     fn message_kind(&self, message: &Opaque) -> u8;
     /// Hashes a node.
     fn hash_node(&self, node: &Opaque, hasher: &mut StableHasher);
@@ -182,9 +184,9 @@ pub(crate) trait Machine: Renamer {
     fn hash_ghost(&self, ghost: &Opaque, hasher: &mut StableHasher);
 }
 
-/// Knows where the values of a symmetric protocol name nodes.
+/// Hashes the state of a symmetric protocol under a permutation of the node names.
 pub(crate) trait Renamer: Send + Sync {
-    /// Hashes a value as it reads under other names.
+    /// Hashes a value as it would be after applying the renaming `names`.
     fn hash_renamed(&self, value: Value<'_>, names: &Renaming, hasher: &mut StableHasher);
 }
 
@@ -199,7 +201,7 @@ pub(crate) enum Value<'a> {
 /// The machine of a protocol.
 pub(crate) struct Typed<P>(pub(crate) PhantomData<fn() -> P>);
 
-/// Returns such a value for a change: one that is shared with another world is copied first.
+/// Downcasts a type-erased value for modification. If it is shared with another world, it is copied first.
 fn changed<T: Any + Clone + Send + Sync>(value: &mut Opaque) -> &mut T {
     if Arc::get_mut(value).is_none() {
         *value = Arc::new(seen::<T>(&**value).clone());

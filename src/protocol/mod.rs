@@ -52,7 +52,7 @@ use stdx::Phrase;
 /// A value of one of a protocol's own types, shared until it changes.
 pub type Opaque = Arc<dyn Any + Send + Sync>;
 
-/// Returns the world's value with the type that the machine gave it.
+/// Downcasts a type-erased value to the type with which the protocol created it.
 pub fn seen<T: Any>(value: &dyn Any) -> &T {
     match value.downcast_ref() {
         Some(value) => value,
@@ -76,12 +76,12 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     /// The protocol's description, in words.
     const DESCRIPTOR: &'static Descriptor;
 
-    /// The same; another one where texts define the protocol.
+    /// Returns `DESCRIPTOR`. A protocol that is defined by source code may return another descriptor.
     fn descriptor() -> &'static Descriptor {
         Self::DESCRIPTOR
     }
 
-    /// Reads a text that defines a protocol; `None` where the protocol is defined in code.
+    /// Parses the source code of a user-defined protocol; `None` if the protocol is implemented in Rust.
     #[doc(hidden)] // For `protocol written` alone.
     fn define(&self, _source: Source<'_>) -> Option<Result<Definition, Fault>> {
         None
@@ -105,13 +105,14 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     /// A client's request arrives.
     fn on_request(&self, context: &mut Context<'_, Self>, node: &mut Self::Node, request: &Request);
 
-    /// True if a node that is asked for this must know if the client asked another one first.
-    /// Where nodes are alike none may.
+    /// True if a node that gets this operation must know whether the client sent it to another node first. It
+    /// must be false for all operations if the nodes are symmetric.
     fn tells_repeats(&self, _operation: &Operation) -> bool {
         false
     }
 
-    /// A request arrives from a client that asked another node first, where that is told.
+    /// Handles a request that the client sent to another node first. It is only called if `tells_repeats` is
+    /// true for the operation.
     fn on_repeated_request(
         &self,
         context: &mut Context<'_, Self>,
@@ -121,8 +122,9 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
         self.on_request(context, node, request);
     }
 
-    /// An operator's command: an index into [`Descriptor::commands`], about `argument`. What the node does
-    /// not carry out it refuses ([`Context::refuse`]), and is then as it was: no command is lost in silence.
+    /// Handles an operator's command: an index into [`Descriptor::commands`], with a node as its `argument`.
+    /// A node that does not carry out a command must refuse it ([`Context::refuse`]) and stay unchanged, so
+    /// that no command is dropped silently.
     fn on_command(
         &self,
         context: &mut Context<'_, Self>,
@@ -131,23 +133,23 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
         argument: NodeId,
     );
 
-    /// True if a command lets an operator overrule the protocol, which then no longer keeps what it promises:
-    /// random runs do without it.
+    /// True if a command lets an operator override the protocol, so that its guarantees no longer hold.
+    /// Random runs do not use such commands.
     fn overrules(&self, _command: u8) -> bool {
         false
     }
 
-    /// Makes a node a liar. Only protocols whose [`Definition`] has lies are asked to.
+    /// Makes a node Byzantine. It is only called if the protocol's [`Definition`] declares forged messages.
     #[doc(hidden)] // For `protocol written` alone.
     fn corrupt(&self, _context: &mut Context<'_, Self>, _node: &mut Self::Node) {}
 
-    /// True if the owner of a disk is a liar.
+    /// True if the node that owns this disk is Byzantine.
     #[doc(hidden)] // For `protocol written` alone.
     fn is_liar(&self, _disk: &Self::Disk) -> bool {
         false
     }
 
-    /// The messages that a liar can make now, in words.
+    /// Descriptions of the messages that a Byzantine node can forge now.
     ///
     /// # Errors
     /// The reason why they cannot be listed.
@@ -156,10 +158,10 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
         Ok(Vec::new())
     }
 
-    /// The message for one of [`Protocol::lies`].
+    /// Builds the forged message for one of the descriptions from [`Protocol::lies`].
     ///
     /// # Errors
-    /// The liar cannot make it.
+    /// The Byzantine node cannot forge that message.
     #[doc(hidden)] // For `protocol written` alone.
     fn forge(
         &self,
@@ -177,8 +179,8 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     /// off. It is not asked about a disk whose writes are held, because the world knows that disk's content.
     fn surviving(&self, disk: &Self::Disk, rules: RuleSet) -> Self::Disk;
 
-    /// The disk that replaces a lost one: nothing, but for what tells the one
-    /// from the other, as a serial number does.
+    /// The disk that replaces a lost one. It is empty, except for anything that distinguishes it from the
+    /// lost disk, such as a serial number.
     fn replaced(&self, _lost: &Self::Disk) -> Self::Disk {
         Self::Disk::default()
     }
@@ -186,7 +188,7 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     /// True if sending `message` must wait until the writes before it are on the disk.
     fn waits_for_disk(&self, message: &Self::Message, rules: RuleSet) -> bool;
 
-    /// True if answering a client must wait likewise.
+    /// True if a reply to a client must wait until the writes before it are on the disk.
     fn reply_waits_for_disk(&self, _rules: RuleSet) -> bool {
         true
     }
@@ -194,12 +196,13 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     /// True if delivering `message` now or ever again would change nothing at all.
     fn is_dead(&self, node: &Self::Node, message: &Self::Message, rules: RuleSet) -> bool;
 
-    /// True if `message` is of a period that is over for its receiver. It may still matter.
+    /// True if `message` belongs to an epoch (term, ballot or view) that its receiver has already left. It
+    /// may still have an effect.
     fn is_late(&self, _node: &Self::Node, _message: &Self::Message) -> bool {
         false
     }
 
-    /// The symmetry of its state; `None` where neither nodes nor written values are alike.
+    /// The symmetry of the protocol's state; `None` if neither nodes nor written values are interchangeable.
     fn symmetry(&self) -> Option<&'static dyn Symmetry<Self>> {
         None
     }
@@ -216,20 +219,22 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     ) {
     }
 
-    /// The memory of a node, disk or message, in values, where the protocol's code does not bound it.
+    /// The size of a node, disk or message as the number of values that it holds, for protocols whose code
+    /// does not bound it.
     #[doc(hidden)]
     fn values_in(&self, _state: &dyn std::any::Any) -> u64 {
         0
     }
 
-    /// True if all history variables are in their hash: whatever the nodes are, two of one hash are the same.
-    /// It is not so where some are left out because nodes tell as much.
+    /// True if the hash of the history variables covers all of their content, so that equal hashes mean equal
+    /// variables whatever the state of the nodes. False if some are left out of the hash because the nodes'
+    /// state implies them.
     fn hashes_all(&self) -> bool {
         false
     }
 
-    /// True if history variables are the very same, as far as that is seen without looking into them: `false`
-    /// where it is not.
+    /// True if a cheap check, without comparing their content, shows that two sets of history variables are
+    /// identical. False proves nothing.
     fn are_same(&self, _one: &Self::Ghost, _other: &Self::Ghost) -> bool {
         false
     }
@@ -263,7 +268,7 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
         None
     }
 
-    /// The mistakes in the source of the figure that show in the last of the steps, each with its node.
+    /// The errors that the figure's source code raises in the last of the given steps, each with its node.
     #[doc(hidden)] // For user-defined protocols alone.
     fn figure_failures(
         &self,
@@ -290,7 +295,7 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     ) {
     }
 
-    /// The same for the fields of a message.
+    /// Turns the values of a message's fields into words for a reader.
     #[doc(hidden)] // For user-defined protocols alone.
     fn put_fields_in_words(&self, _fields: &mut [Field], _message: &Self::Message, _nodes: u16) {}
 
@@ -300,8 +305,9 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
         None
     }
 
-    /// The log that a scenario's `log` and `committed` speak of, whole: a view holds the end of a long one.
-    /// Of a crashed node there is a disk alone. `None` where a view's first log is always whole.
+    /// The complete log that a scenario's `log` and `committed` expectations refer to; a view holds only the
+    /// end of a long log. For a crashed node only the disk is given. `None` if the first log of a view is
+    /// always complete.
     fn whole_log(&self, _disk: &Self::Disk, _node: Option<&Self::Node>) -> Option<WholeLog> {
         None
     }
@@ -311,7 +317,8 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
         None
     }
 
-    /// True if a running node is one of those that come to hold the same value of a key once all is well.
+    /// True if a running node is one of the replicas that should converge on the same value of a key once all
+    /// faults are repaired.
     fn keeps_copy(&self, _node: &Self::Node, _key: &str, _owner: &Owner<'_>) -> bool {
         true
     }
@@ -324,7 +331,7 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
         0
     }
 
-    /// The message's place in [`Descriptor::messages`].
+    /// The index of the message's kind in [`Descriptor::messages`].
     fn message_kind(&self, message: &Self::Message) -> u8;
 
     /// The consistency that clients are promised with these settings while all rules hold:
@@ -379,7 +386,8 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     /// Says what was expected.
     fn parse_disk(&self, words: &[&str], nodes: u16) -> Result<Self::Disk, Phrase>;
 
-    /// The same, where the disk of a node that never ran has more to tell than its type.
+    /// Like `parse_disk`, for protocols in which the disk of a node that never ran carries information that
+    /// parsing needs.
     ///
     /// # Errors
     /// As [`Protocol::parse_disk`].
@@ -392,7 +400,7 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
         self.parse_disk(words, nodes)
     }
 
-    /// The operations from before a run that begins with this disk, in any order; `None` where its node
-    /// keeps no copies of what clients ask for.
+    /// The client operations that must have happened before a run that begins with this disk, in any order;
+    /// `None` if its node stores no client data.
     fn remembers(&self, disk: &Self::Disk, owner: &Owner<'_>) -> Option<Vec<Remembered>>;
 }

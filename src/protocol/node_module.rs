@@ -28,7 +28,7 @@ pub struct DigestCheck {
 }
 
 impl DigestCheck {
-    /// Adds that of another worker.
+    /// Merges the result of another search worker into this one.
     pub fn add(&mut self, other: DigestCheck) {
         self.has_digest |= other.has_digest;
         self.compared += other.compared;

@@ -1,5 +1,5 @@
-//! What a figure is made from: all nodes at once, and the steps before. No node knows as much, so a figure
-//! can show what nodes have forgotten, and how they differ.
+//! The input of a protocol's figure: the state of all nodes at once, and the preceding steps. No node knows
+//! as much, so a figure can show what nodes have forgotten, and how they differ.
 
 use std::any::Any;
 use std::marker::PhantomData;
@@ -10,7 +10,7 @@ use crate::model::initial_data::Owner;
 use crate::model::picture::TILED_NODES_MAX;
 use crate::protocol::{Opaque, Protocol, seen};
 
-/// After so many steps, what a client has asked or heard is no news.
+/// The number of steps after which a client's latest request or response no longer counts as recent.
 const QUIET_STEPS: usize = 4;
 
 /// A cluster at one step, before the protocol's types are known.
@@ -29,7 +29,8 @@ pub trait Observed {
     /// The reason for a violation in this step.
     fn violation(&self) -> Option<&str>;
     fn is_in_flight(&self, message: MessageId) -> bool;
-    /// The message between nodes that is in flight now and no longer in the next step, after both its ends.
+    /// The sender, receiver and content of the message between nodes that is in flight in this step and no
+    /// longer in `next`.
     fn taken(&self, next: &dyn Observed) -> Option<(NodeId, NodeId, &Opaque)>;
 }
 
@@ -60,7 +61,7 @@ pub struct Observation<'a, P: Protocol> {
 }
 
 impl<'a, P: Protocol> Observation<'a, P> {
-    /// `None` if there is no step.
+    /// The observation of the last of the recent steps; `None` if there is no step.
     pub(crate) fn new(recent: RecentSteps<'a>) -> Option<Self> {
         Some(Observation { recent, present: *recent.steps.last()?, protocol: PhantomData })
     }
@@ -153,7 +154,7 @@ impl<'a, P: Protocol> Observation<'a, P> {
         self.present.node_count()
     }
 
-    /// True if the nodes are too many for tiles. There are no earlier steps then.
+    /// True if there are too many nodes to draw each one as a tile. No earlier steps are available then.
     pub(crate) fn is_large(&self) -> bool {
         self.node_count() > TILED_NODES_MAX
     }

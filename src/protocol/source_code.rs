@@ -34,11 +34,11 @@ impl HashedValues {
     }
 }
 
-/// Gives the replacement of a symbolic number, from its term and its present value.
+/// A callback that returns the replacement for a symbolic number, given its term and its current value.
 pub(crate) type MapSymbolic<'a> =
     &'a mut dyn FnMut(&language::symbolic::Term, i64) -> language::Value;
 
-/// A node as an action with the input `everyone` is given it.
+/// The state of one node, as passed to an action that takes the input `everyone`.
 #[derive(Clone, Debug)]
 pub(crate) struct Peer {
     /// The node, or its disk if it has crashed.
@@ -74,7 +74,7 @@ pub enum Notation {
     Words,
 }
 
-/// Printed values.
+/// A change to a part of a field, with the values formatted as text.
 pub enum Change {
     Replaced { old: String, new: String },
     Added(String),
@@ -122,7 +122,7 @@ pub trait SourceCode: Send + Sync {
     /// The names that `source` declares and the strings that it quotes, as views spell them.
     #[cfg(target_arch = "wasm32")]
     fn words(&self, source: &str) -> Vec<String>;
-    /// All that is wrong with other source code.
+    /// Returns all errors in `text`, which is other source code in the same language.
     fn faults(&self, text: &str) -> Vec<super::Fault>;
     /// See [`Program::present_name`].
     fn present_name<'a>(&'a self, name: &'a str) -> &'a str;
@@ -172,11 +172,11 @@ pub trait SourceCode: Send + Sync {
     fn state(&self, id: NodeId, cluster: ClusterState<'_>) -> Arc<Graph>;
     /// The fields of a running node, unless it is a liar or its last handler failed.
     fn fields<'a>(&self, node: &'a Opaque) -> Option<&'a Graph>;
-    /// Such a node with other fields.
+    /// A copy of a running node with its fields replaced by `fields`.
     fn with_fields(&self, node: &Opaque, fields: Graph) -> Opaque;
     /// A hash of all that properties can see of a node, or of the disk of a crashed one.
     fn node_projection(&self, id: NodeId, nodes: u16, state: &dyn Any) -> u64;
-    /// The same for a message.
+    /// A hash of everything that properties can see of a message.
     fn message_projection(&self, from: NodeId, to: NodeId, message: &Opaque) -> u64;
     /// The name and the magnitude (its numbers and lengths added up) of each field of a node, of a message
     /// or of the ghost variables.

@@ -1,24 +1,24 @@
-//! Other names for nodes and for what clients write: where nodes are alike, two states that differ in who
-//! is who have the same future, and so have two that differ in which value is which; a search needs to
-//! look at one of them (Ip and Dill, *Better verification through symmetry*, 1996).
+//! Symmetry reduction over node names and over the values that clients write. If nodes are symmetric, two
+//! states that differ only by a permutation of the nodes have the same future, and so do two that differ only
+//! by a permutation of values. A search needs to visit only one of them (Ip and Dill, *Better verification
+//! through symmetry*, 1996).
 //!
-//! **Nodes.** A protocol whose handlers treat all nodes alike says how its state reads under other names
-//! ([`Symmetry`]); one whose nodes compare names, or give some of them a part of their own, says nothing.
+//! **Nodes.** A protocol whose handlers treat all nodes alike defines how its state is renamed
+//! ([`Symmetry`]). One whose nodes compare names, or give some nodes a special role, does not.
 //!
-//! **Values.** Nearly every handler stores what a client writes and hands it on, and looks no further than
-//! whether two values are the same. Such a protocol says so. Values are texts wherever they are, so
-//! the hasher itself takes each for another ([`StableHasher::reading`](stdx::stable_hash::StableHasher)), and
-//! only what is not a plain text needs a word of its protocol: a hash kept in place of what it was
-//! made of, or an order of values.
+//! **Values.** Nearly every handler only stores and forwards what a client writes, and compares values only
+//! for equality. Such a protocol declares this. Values are always strings, so the hasher itself substitutes
+//! them ([`StableHasher::reading`](stdx::stable_hash::StableHasher)). A protocol only has to deal with what
+//! is not a plain string: a hash stored instead of its input, or an ordering of values.
 
 use crate::model::ids::{Endpoint, NodeId, NodeSet};
 use crate::model::operation::Text;
 use crate::protocol::Protocol;
 
-/// The most nodes of which every order is tried; of more only the rotations are.
+/// The largest cluster for which every permutation of the nodes is tried. For larger ones only rotations are.
 const NODES_PERMUTED_MAX: u16 = 4;
 
-/// A new name for each node, and other values for some.
+/// A permutation of the node names, and a substitution for some of the written values.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Renaming {
     nodes: Vec<NodeId>,
@@ -42,7 +42,7 @@ impl Renaming {
         self.nodes.iter().map(|node| node.0).collect()
     }
 
-    /// Keeps the names of the nodes and takes other values for these.
+    /// A copy with the same node permutation and with `texts` as its substitution of values.
     pub(crate) fn with_texts(&self, texts: &[(Text, Text)]) -> Self {
         Renaming { nodes: self.nodes.clone(), texts: texts.to_vec() }
     }
@@ -52,17 +52,17 @@ impl Renaming {
         self.nodes.get(node.index()).copied().unwrap_or(node)
     }
 
-    /// The values that are others, each with the one that it is.
+    /// The substituted values, each with its replacement.
     pub fn texts(&self) -> &[(Text, Text)] {
         &self.texts
     }
 
-    /// The other value for a value.
+    /// The replacement of a written value, or the value itself if it has none.
     pub fn text<'a>(&'a self, text: &'a Text) -> &'a Text {
         self.texts.iter().find(|(known, _)| known == text).map_or(text, |(_, other)| other)
     }
 
-    /// The other name of either end of a message.
+    /// The new name of a message's sender or receiver.
     pub fn endpoint(&self, endpoint: Endpoint) -> Endpoint {
         match endpoint {
             Endpoint::Node(node) => Endpoint::Node(self.node(node)),
@@ -85,13 +85,15 @@ impl Renaming {
     }
 }
 
-/// The renamings of so many nodes that are tried, a group; first the one that changes nothing. Where the
-/// nodes stand in a ring, as for a client that asks the next one, only rotations keep it.
+/// The permutations of `nodes` nodes that a search tries, the identity first. They form a group. If the nodes
+/// are arranged in a ring, as for a client that retries with the next node, only rotations preserve that
+/// order.
 pub(crate) fn renamings(nodes: u16, is_ring: bool) -> Vec<Renaming> {
     if !is_ring && nodes <= NODES_PERMUTED_MAX {
         let mut all = vec![Vec::new()];
         for node in (0..nodes).map(NodeId) {
-            // Each place for the next node; the last place first, so that the identity comes first.
+            // Insert the next node at every position, the last position first, so that the identity comes
+            // first.
             let longer = all.iter().flat_map(|names: &Vec<NodeId>| {
                 (0..=names.len()).rev().map(move |place| {
                     let mut longer = names.clone();
@@ -107,37 +109,37 @@ pub(crate) fn renamings(nodes: u16, is_ring: bool) -> Vec<Renaming> {
     (0..nodes).map(|by| Renaming { nodes: rotated(by), texts: Vec::new() }).collect()
 }
 
-/// Symmetry of a protocol: how its state reads under other names. Whatever a handler does to a state it
-/// must do to the renamed state under the same names. What is returned is hashed and no more, by a hasher
-/// that takes each text for its other one: texts stay as they are.
+/// The symmetry of a protocol: how its state is renamed. Handlers must commute with renaming: whatever one
+/// does to a state, it must do correspondingly to the renamed state. The results are only hashed, by a hasher
+/// that substitutes written values itself, so these methods leave strings as they are.
 pub trait Symmetry<P: Protocol>: Sync {
-    /// True if nodes are alike in a cluster of so many with these settings.
+    /// True if the nodes are symmetric in a cluster of this size with these settings.
     fn are_alike(&self, _nodes: u16, _settings: &[u32]) -> bool {
         false
     }
 
-    /// True if a written value is like any other: no handler and no invariant looks further than whether
-    /// two values are the same, or makes another one of it.
+    /// True if a written value is interchangeable with others: handlers and invariants only compare it for
+    /// equality, and derive no other value from it.
     fn is_like_others(&self, _value: &str, _settings: &[u32]) -> bool {
         false
     }
 
-    /// A running node.
+    /// The state of a running node after renaming.
     fn node(&self, node: &P::Node, _names: &Renaming) -> P::Node {
         node.clone()
     }
 
-    /// A disk.
+    /// A disk after renaming.
     fn disk(&self, disk: &P::Disk, _names: &Renaming) -> P::Disk {
         disk.clone()
     }
 
-    /// A message.
+    /// A message after renaming.
     fn message(&self, message: &P::Message, _names: &Renaming) -> P::Message {
         message.clone()
     }
 
-    /// The history variables.
+    /// The history variables after renaming.
     fn ghost(&self, ghost: &P::Ghost, _names: &Renaming) -> P::Ghost {
         ghost.clone()
     }

@@ -29,14 +29,15 @@ impl FaultKind {
 pub enum Tolerance {
     /// The usual: any crashes, no lost disk, and clock rates within 5 %.
     Undeclared,
-    /// So many in a run; of clock skew, so many milliseconds.
+    /// Up to this many faults in a run; for clock skew, up to this many milliseconds.
     UpTo(u64),
     /// Any amount.
     Any,
 }
 
 impl Tolerance {
-    /// For a protocol that needs its disks, and clocks only for timeouts.
+    /// The tolerance of an asynchronous protocol, which relies on its disks and uses clocks only for
+    /// timeouts.
     pub(crate) fn asynchronous(fault: FaultKind) -> Self {
         if fault == FaultKind::ClockSkew { Tolerance::Any } else { Tolerance::Undeclared }
     }

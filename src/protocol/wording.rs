@@ -108,7 +108,7 @@ pub(crate) struct Quorum {
 }
 
 pub(crate) enum Form {
-    /// The change is taken from the figure.
+    /// The protocol has no wording of its own, so the change is derived from its figure.
     Generic,
     /// Clauses whose subject is the node, such as "locks account a". The last one is the main change.
     Does(Vec<Phrase>),

@@ -18,7 +18,7 @@ impl WordedStep<'_> {
         let Some(step) = &self.step else { return marked.map(shortened) };
         let last = transition.after.last();
         let is_refused = matches!(step.event, Event::Command(..)) && last.refused.is_some();
-        // The marked part of a rejection is its reason, which makes no sense alone.
+        // In the caption of a rejection, the highlighted part is the reason, which makes no sense on its own.
         let own = match self.wording.as_ref().map(|it| &it.form) {
             Some(Form::Says(_)) => None,
             Some(Form::Refuses(_)) => Some(phrase!("refuses")),
@@ -51,7 +51,8 @@ fn fits(text: &Phrase) -> bool {
     text.as_str().chars().count() <= CHARS_MAX
 }
 
-/// The short form of a clause. A clause that only names a field gives way to the new value of a part.
+/// The short form of a clause. A clause that only names a changed field is replaced by the new value of a
+/// part of that field.
 fn with_values(transition: Transition<'_>, node: NodeId, clause: &Phrase) -> Phrase {
     let (Some("updates “{0}”" | "updates “{0}” ({1})"), values) =
         (clause.template(), clause.values())

@@ -9,7 +9,7 @@ use crate::protocol::wording::{listed, quoted};
 use crate::world::Payload;
 use stdx::{Phrase, phrase};
 
-/// `None` for a step elsewhere.
+/// The caption of a step at a client; `None` for any other step.
 pub(super) fn sentence(transition: Transition<'_>) -> Option<Sentence> {
     let Transition { before, action, after } = transition;
     let request = |operation: &Operation| quoted(before.request_label(operation));

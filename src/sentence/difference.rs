@@ -162,7 +162,8 @@ impl Differences {
                 .iter()
                 .filter(is_held)
                 .find(|it| (it.first..=it.last).contains(&entry.first));
-            // An entry that has come out of a fold, or that an insertion has moved, is no change.
+            // A log entry has not changed if it was only hidden in a collapsed range before, or was moved by
+            // an insertion.
             if former.is_some_and(|it| it.first < it.last)
                 || count(new, &entry.text) <= count(old, &entry.text)
             {

@@ -14,7 +14,7 @@ use stdx::{Phrase, phrase};
 
 /// The longest value that a clause spells out, in characters.
 const VALUE_CHARS_MAX: usize = 24;
-/// The same for a changed part of a value, with its path.
+/// The longest changed part of a value, including its path, that a clause spells out, in characters.
 const PART_CHARS_MAX: usize = 40;
 /// The rows that a figure reserves for keys.
 const KEYS: u64 = 3;
@@ -30,7 +30,7 @@ pub(super) fn at_others(transition: Transition<'_>) -> Option<Phrase> {
     (!others.is_empty()).then(|| phrase!("updates {0}", listed(others)))
 }
 
-/// At most two changes, the main one last.
+/// Clauses for at most two changes at the node that acted, the main one last.
 pub(super) fn clauses(transition: Transition<'_>, step: &NodeStep<'_>) -> Vec<Phrase> {
     let node = step.node;
     let has_disk = (transition.after)
@@ -47,7 +47,7 @@ pub(super) fn clauses(transition: Transition<'_>, step: &NodeStep<'_>) -> Vec<Ph
     }
 }
 
-/// The same for a node whose fields have changed.
+/// Clauses for the changes at a node whose fields have changed, the main one last.
 pub(super) fn changes(transition: Transition<'_>, node: NodeId) -> Vec<Phrase> {
     let Transition { before, after, .. } = transition;
     let [old, new] = [before, after].map(|world| world.node_in_words(node));
@@ -85,7 +85,8 @@ fn in_figure(transition: Transition<'_>, node: NodeId, view: &NodeView) -> Vec<P
     }
     let picture =
         |world: &World| world.figure(RecentSteps { steps: &[world], keys: KEYS, is_manual: false });
-    // A card flattens or counts a design's nested values, which would be a second notation for them.
+    // A node's card flattens or counts a design's nested values, so quoting it would introduce a second
+    // notation for them.
     let clause = |difference: Difference| {
         let mut fields = view.durable.iter().chain(&view.volatile);
         match fields.find(|it| it.name == difference.name && after.config().is_design()) {

@@ -106,7 +106,7 @@ pub(super) fn event(world: &World, action: &ActionKind) -> Phrase {
     }
 }
 
-/// `None` for a message that would have arrived.
+/// The reason why a message was lost; `None` if it would have arrived had it not been dropped.
 fn reason_for_loss(world: &World, message: &MessageInfo) -> Option<Phrase> {
     match (message.from, message.to) {
         (_, to) if world.is_stopped(to) => Some(phrase!("{0} is down", to)),

@@ -7,7 +7,8 @@ use crate::protocol::wording::{Event, Form, NodeStep, Quorum, Wording, listed};
 use crate::world::{Status, World};
 use stdx::{Phrase, Say, phrase};
 
-/// A longer sentence loses the receivers of several messages, and then all but its main change.
+/// The length limit of a caption, in characters. A longer one first omits the receivers when several messages
+/// are sent, and then all changes but the main one.
 const CHARS_MAX: usize = 130;
 /// The most choices of a step that are named.
 const CHOICES_MAX: usize = 3;
@@ -21,7 +22,8 @@ pub(super) fn sentence(
     let refusal = last.refused.clone();
     let sentence =
         match (&wording.form, &refusal.filter(|_| matches!(step.event, Event::Command(..)))) {
-            // A protocol's whole sentence would report messages as sent that still wait for the disk.
+            // The protocol's own complete caption would report messages as sent although they still wait for
+            // a disk write.
             (Form::Says(_), _)
                 if !transition.after.newly_withheld(transition.before, step.node).is_empty() =>
             {
@@ -95,7 +97,7 @@ pub(super) fn is_significant(
     }
 }
 
-/// The event, the changes and the messages sent.
+/// Builds the caption of a step from its event, the node's changes and the messages sent.
 fn report(
     transition: Transition<'_>,
     step: &NodeStep<'_>,

@@ -99,7 +99,8 @@ impl WordedStep<'_> {
         }
     }
 
-    /// The rules that the wording names and the node follows; `None` if the wording makes no choice.
+    /// The rules that the protocol's wording cites and the node follows; `None` if the wording does not
+    /// select any rules itself.
     pub fn named_rules(&self) -> Option<RuleSet> {
         let followed = self.transition.after.rules_of(self.step.as_ref()?.node);
         Some(RuleSet(self.wording.as_ref()?.rules?.0 & followed.0))
@@ -117,7 +118,7 @@ impl WordedStep<'_> {
                 handler::is_significant(self.transition, step, self.wording.as_ref())
             }
             (_, ActionKind::Wait) => false,
-            // The step that uses the choice tells its effect.
+            // The effect of a choice is reported at the step that uses it.
             (_, ActionKind::Choose { .. }) => false,
             // A crashed or isolated node loses every heartbeat.
             (_, ActionKind::Drop(id)) => {

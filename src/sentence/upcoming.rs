@@ -40,7 +40,7 @@ pub fn upcoming(world: &World, action: &ActionKind) -> Phrase {
     }
 }
 
-/// Only the wording of the finished step knows whether a command's argument is its target.
+/// True if a command's argument is its target. Only the protocol's wording of the completed step tells this.
 fn has_target(before: &World, action: &ActionKind) -> bool {
     let mut after = before.clone();
     if after.apply(&Action { at_ms: before.now_ms(), kind: action.clone() }).is_err() {

@@ -1,5 +1,5 @@
-//! Whether the latest acknowledged write is in danger. Only a danger that a read has shown is reported, and
-//! never that the write is safe.
+//! Tests whether the latest acknowledged write could be lost. A risk is reported only if a trial read has
+//! demonstrated it; the write is never reported as safe.
 
 use super::job::{Claim, Verdict};
 use super::lab::{Lab, Undecided};
@@ -17,10 +17,10 @@ pub(super) struct Danger {
     pub miss: Miss,
 }
 
-/// When a read misses the write.
+/// The circumstances in which a read fails to see the latest acknowledged write.
 #[derive(Debug, PartialEq)]
 pub(super) enum Miss {
-    /// Already, if the client sends it to this node.
+    /// A read sent to this node already misses the write.
     At(NodeId),
     /// A read sent to this node already lacks the appended text.
     AppendAt(NodeId),
@@ -41,7 +41,8 @@ enum WriteKind<'a> {
 }
 
 impl<'a> Write<'a> {
-    /// `None` also if other kinds of write have changed the key.
+    /// Finds the latest acknowledged write. `None` if there is none, or if other kinds of write have changed
+    /// its key.
     fn latest(world: &'a World) -> Option<Self> {
         let writes = world.history().records().iter().filter(|it| !it.operation.is_read());
         let returned = |record: &OperationRecord| {

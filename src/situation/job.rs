@@ -1,4 +1,5 @@
-//! The jobs of a system, and the experiments that show whether it does them.
+//! The jobs of a system (what it should be able to do, such as serving a write), and the experiments that
+//! test them.
 
 use super::lab::{Lab, ROUNDS, Undecided};
 use super::probe::{act, ask, askers, copies, is_served, running};
@@ -40,7 +41,8 @@ pub(super) struct Verdict {
 }
 
 impl<'a> Job<'a> {
-    /// The scenario's own jobs. Without any, those that every protocol with clients or liveness has.
+    /// The jobs that the scenario declares. If it declares none, the default jobs of a protocol with clients
+    /// or liveness properties.
     pub fn all(world: &World, play: &'a Play) -> Vec<Self> {
         let mut jobs = Vec::from_iter(play.job_ids().into_iter().map(|id| Job::Declared(play, id)));
         if !jobs.is_empty() {
@@ -58,7 +60,7 @@ impl<'a> Job<'a> {
         jobs
     }
 
-    /// False if the job takes steps in every world.
+    /// True if the job can be a mere condition on a state; false if testing it always requires running steps.
     pub fn may_be_condition(&self) -> bool {
         match self {
             Job::Request(..) => false,
@@ -94,7 +96,8 @@ impl<'a> Job<'a> {
         }
     }
 
-    /// Tries the job until it works, or until the horizon. `None` if the job does not apply to this world.
+    /// Tries the job until it works or the time limit `Lab::horizon_ms` is reached. `None` if the job does
+    /// not apply to this world.
     pub async fn verdict(
         &self,
         lab: &Lab,
@@ -163,7 +166,8 @@ pub(super) async fn verdicts(
     Ok(verdicts)
 }
 
-/// True if a job that worked fails in a later world. Failures were tried until the horizon already.
+/// True if a job that worked fails in the world `later`. Jobs that failed are skipped, since they were
+/// already tried up to the time limit.
 pub(super) async fn has_stopped_working(
     lab: &Lab,
     jobs: &[Job<'_>],
@@ -183,7 +187,7 @@ fn typical_operations(world: &World) -> Vec<Operation> {
     let mut asked = world.history().records().iter().rev().map(|record| &record.operation);
     let key: Text = asked.clone().next().map_or("x".into(), |latest| latest.key().clone());
     let write = match asked.find(|operation| !operation.is_read()).cloned() {
-        // An empty account must not pass for a broken system.
+        // A transfer that fails for lack of funds must not be mistaken for a failure of the system.
         Some(Operation::Transfer { payer, payee, .. }) => {
             Operation::Transfer { payer, payee, amount: 0 }
         }

@@ -1,4 +1,4 @@
-//! Runs copies of a world, within a budget and in slices.
+//! Runs experiments on copies of a world, within a work budget and in short time slices.
 
 use std::cell::Cell;
 use std::task::Poll;
@@ -16,7 +16,7 @@ const SLICE_WORK: u64 = 10_000;
 const WORK_MAX: u64 = 30_000_000;
 /// The fixed cost of evaluating a condition, since the meter counts only interpreted code.
 const INSPECTION_WORK: u64 = 300;
-/// The least number of attempts, spread over the horizon, after which a job counts as failed.
+/// The minimum number of attempts, spread over the duration of an experiment, before a job counts as failed.
 pub(super) const ROUNDS: u64 = 3;
 
 /// An experiment has reached a limit or could not be made, so it shows nothing.
@@ -24,7 +24,8 @@ pub(super) const ROUNDS: u64 = 3;
 pub(super) struct Undecided;
 
 pub(super) struct Lab {
-    /// How long a copy runs at least. Each round outlasts a client's patience.
+    /// The minimum simulated time for which a copy of the world runs. It is long enough for each round of
+    /// attempts to outlast a client's timeout.
     pub horizon_ms: u64,
     work: Cell<u64>,
 }
@@ -41,7 +42,8 @@ impl Lab {
         Lab { horizon_ms, work: Cell::new(0) }
     }
 
-    /// The time at which the last timer fires that is too long for a round.
+    /// The time at which the last of the long timers fires, meaning those that last longer than one round of
+    /// attempts.
     pub fn long_timers_end_ms(&self, world: &World) -> Option<u64> {
         let timers = running(world).into_iter().flat_map(|node| world.timers(node));
         timers
@@ -50,7 +52,7 @@ impl Lab {
             .max()
     }
 
-    /// Does work on a world, counts it, and gives way at the end of a slice.
+    /// Runs `task`, charges its work to the budget, and yields if the current time slice is used up.
     pub async fn count<T>(&self, task: impl FnOnce() -> T) -> Result<T, Undecided> {
         let meter = Meter::start(ACTION_WORK_MAX);
         let result = task();

@@ -30,7 +30,7 @@ use lab::{Lab, Undecided};
 use remedy::{Failure, Remedy};
 pub use words::Sentences;
 
-/// How things stand from some step on, as long as nobody interferes with the run.
+/// The status of the system from some step on, assuming that the user does not intervene in the run.
 pub struct Situation {
     /// The first step that it describes.
     pub from: u64,
@@ -39,13 +39,14 @@ pub struct Situation {
     /// The world in which the jobs were tried.
     world: World,
     verdicts: Vec<Verdict>,
-    /// For the first job that fails; `None` if none fails, or if the trials were undecided.
+    /// The repairs for the first job that fails; `None` if none fails, or if the trials were undecided.
     remedy: Option<Remedy>,
     danger: Option<Danger>,
 }
 
 impl Situation {
-    /// True if the steps after this one would tell nothing new: the run is stuck, or does its job calmly.
+    /// True if the steps after `step` would show nothing new: the run is stuck, or its jobs work and no node
+    /// changes any more.
     pub fn is_settled_at(&self, step: u64) -> bool {
         self.is_stuck()
             || !self.verdicts.is_empty() && self.calm_from.is_some_and(|calm| calm <= step)
@@ -85,7 +86,7 @@ async fn assess(lab: &Lab, world: World, play: &Play) -> Result<Option<Situation
     let mut world = steady.calm.clone().unwrap_or_else(|| steady.first.clone());
     let mut verdicts = job::verdicts(lab, &jobs, &world).await?;
     let mut has_changed = false;
-    // A lease runs out although no node changes.
+    // Later states are tested too, because a lease can expire although no node changes.
     for later in steady.samples {
         if later.step() > world.step()
             && job::has_stopped_working(lab, &jobs, &verdicts, &later).await?
@@ -101,7 +102,7 @@ async fn assess(lab: &Lab, world: World, play: &Play) -> Result<Option<Situation
         Some(failure) => remedy::find(lab, failure, &world).await.ok(),
         None => None,
     };
-    // The danger to a write was tried in the calm world only.
+    // The risk of losing a write was tested only in `world`, so it cannot be claimed for earlier steps.
     let from = if holds_earlier && danger.is_none() { steady.first.step() } else { world.step() };
     let calm_from = steady.calm.map(|calm| calm.step());
     Ok(Some(Situation { from, calm_from, world, verdicts, remedy, danger }))

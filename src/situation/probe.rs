@@ -10,7 +10,8 @@ use stdx::Phrase;
 /// The most clients whose requests are tried, where clients differ by their place in the network.
 const CLIENTS_MAX: u8 = 6;
 
-/// The refusal of a lock that is taken is a proper answer. The refusal of a write is not.
+/// True if an outcome counts as successful service. Refusing a lock that is taken does; refusing a write does
+/// not.
 pub(super) fn is_served(operation: &Operation, outcome: &Outcome) -> bool {
     match outcome {
         Outcome::Aborted => false,
@@ -48,7 +49,8 @@ pub(super) async fn ask(
     Ok(world.history().records()[index].completion.as_ref().map(|it| it.outcome.clone()))
 }
 
-/// One client stands for all, unless clients differ by their sites or links.
+/// The clients whose requests are tried. One client represents all, unless clients differ in their sites or
+/// links.
 pub(super) fn askers(world: &World) -> impl Iterator<Item = ClientId> {
     let clients = (0..world.config().clients).map(ClientId);
     let running = clients.filter(|client| !world.is_stopped(Endpoint::Client(*client)));

@@ -71,7 +71,7 @@ fn possible_repairs(world: &World) -> Vec<ActionKind> {
     possible
 }
 
-/// The world a round after these repairs.
+/// A copy of the world in which these repairs were applied and one round of simulated time has passed.
 async fn repaired(lab: &Lab, world: &World, repairs: &[ActionKind]) -> Result<World, Undecided> {
     let mut world = world.clone().without_workload();
     for repair in repairs {
@@ -83,7 +83,7 @@ async fn repaired(lab: &Lab, world: &World, repairs: &[ActionKind]) -> Result<Wo
     Ok(world)
 }
 
-/// The jobs that one clause calls failed, such as a write and a read.
+/// The failed jobs that are reported together in one clause, such as a write and a read.
 pub(super) struct Failure<'a> {
     failed: Vec<(&'a Job<'a>, &'a Claim)>,
     /// True once some repairs have ended the failure of only some of the jobs.

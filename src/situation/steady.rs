@@ -9,20 +9,21 @@ use crate::sentence::Transition;
 use crate::world::{Schedule, World};
 
 pub(super) struct Steady {
-    /// The first world from which the outline stays the same.
+    /// The first state from which the `Outline` (leaders, violations, served requests and job conditions)
+    /// stays the same.
     pub first: World,
     /// The first world from which no node changes either; `None` if the nodes stay busy.
     pub calm: Option<World>,
-    /// Worlds at doubling intervals, up to the middle of the horizon.
+    /// States sampled at doubling intervals, up to half of the simulated look-ahead time.
     pub samples: Vec<World>,
 }
 
-/// The facts of one world that a situation states, or that would outdate it.
+/// The facts about a state that a status report mentions, or whose change would make the report outdated.
 #[derive(PartialEq)]
 struct Outline {
     leaders: Vec<NodeId>,
     violations: usize,
-    /// Zero under a workload, whose requests never end.
+    /// The number of served requests. It is kept at zero under a workload, whose requests never end.
     served: usize,
     conditions: Vec<Option<(bool, Claim)>>,
 }
@@ -50,7 +51,8 @@ pub(super) fn leaders(world: &World) -> Vec<NodeId> {
     nodes_where(world, |node| leads(world, node))
 }
 
-/// `None` if the outline still changes in the second half of the horizon.
+/// Runs a copy of the world ahead to find where it becomes steady. `None` if its `Outline` still changes in
+/// the second half of the look-ahead time.
 pub(super) async fn find(
     lab: &Lab,
     mut world: World,

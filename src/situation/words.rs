@@ -228,8 +228,8 @@ fn leadership(world: &World, has_own_words: bool) -> Option<Phrase> {
     }
 }
 
-/// “Until” also says that nothing else helps. So it needs a trial of all other repairs, and no
-/// Byzantine node, whose messages are never tried.
+/// Describes a failure together with its remedy. The word “until” implies that nothing else helps, so it is
+/// used only if all other repairs were tried and there is no Byzantine node, whose messages are never tried.
 fn with_remedy(failure: Phrase, remedy: Option<&Remedy>, world: &World) -> Vec<Phrase> {
     let (condition, is_needed) = match remedy {
         None | Some(Remedy::NoFault) => return vec![failure],

@@ -1,6 +1,7 @@
-//! Worlds kept along a branch, so that seeking replays few actions. They thin out as a run grows:
-//! replaying a few hundred actions costs less than a frame, and memory stays bounded. A user-defined protocol
-//! can have costly actions, so it also gets one at each mark of work (`world/cost.rs`), which always stays.
+//! Snapshots of the world along a branch, so that seeking replays few actions. They are thinned out as a run
+//! grows: replaying a few hundred actions costs less than a frame, and memory stays bounded. A user-defined
+//! protocol can have costly actions, so it also gets a permanent checkpoint at each work mark, where its
+//! accumulated work passes a threshold (`world/cost.rs`).
 
 use crate::world::World;
 use stdx::sorted_map::SortedMap;
@@ -8,13 +9,16 @@ use stdx::sorted_map::SortedMap;
 /// The number of actions between two checkpoints at first. Measured: 256 actions replay in about a
 /// millisecond (see tests/benches/results.md), a sixteenth of a frame.
 const SPACING_FIRST: u64 = 256;
-/// The most checkpoints of one branch beside those at marks; beyond it every other one goes.
+/// The maximum number of checkpoints on one branch, not counting permanent ones. Beyond it, every second one
+/// is dropped.
 const CHECKPOINTS_MAX: usize = 512;
-/// The same for the copies of operations in them. Measured: one takes about 70 bytes.
+/// The maximum total number of operations copied into a branch's non-permanent checkpoints. Beyond it, every
+/// second checkpoint is dropped. Measured: one operation takes about 70 bytes.
 const COPIES_MAX: u64 = 3_000_000;
 /// Up to so many checkpoints stay however large they are.
 const CHECKPOINTS_MIN: usize = 8;
-/// The most values in a world that is kept between marks. A run's bound counts those at the marks.
+/// The maximum number of values in a world that is kept as a non-permanent checkpoint. The values in
+/// permanent checkpoints count towards the run's own limit.
 const VALUES_MAX: u64 = 10_000;
 
 /// The checkpoints of one branch, by the number of actions applied.
@@ -31,7 +35,7 @@ impl Default for Checkpoints {
 }
 
 impl Checkpoints {
-    /// Keeps a world if its moment is one to be kept.
+    /// Stores `world` as a checkpoint if one is due after `index` actions.
     pub(super) fn offer(&mut self, index: u64, world: &World) {
         let is_due = index.is_multiple_of(self.spacing) && world.values() <= VALUES_MAX;
         if !(is_due || stays(world)) || self.worlds.contains_key(&index) {

@@ -7,7 +7,7 @@ use super::{BranchId, ExpectationResult, Timeline};
 use crate::scenario::{Expectation, Step, expect, text};
 use stdx::Phrase;
 
-/// The work that an expectation counts for: one may judge a whole history.
+/// The units of work charged for checking one expectation, which may involve checking a whole history.
 const EXPECTATION_WORK: u64 = 10_000;
 
 #[derive(Default)]
@@ -41,7 +41,8 @@ impl Timeline {
         self.expectations.each.iter().map(|it| (it.index, &it.expectation))
     }
 
-    /// All expectations, and how many of them are checked after about so much more work.
+    /// Continues checking expectations for about `work` units of work. Returns all expectations, and how many
+    /// of them have been checked.
     pub fn expectations_within(&self, mut work: u64) -> (Vec<ExpectationResult>, usize) {
         let (mut world, mut results, mut checked) = (self.origin.clone(), Vec::new(), 0);
         for Expected { step, index, expectation, failure } in &self.expectations.each {

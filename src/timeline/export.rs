@@ -1,5 +1,5 @@
-//! A run as a scenario again: what was played, clicked and branched, in a form that people read and
-//! links carry.
+//! Converts a run back into a scenario, including the user's actions and branches, in a form that people can
+//! read and links can carry.
 
 use std::ops::Range;
 
@@ -66,7 +66,8 @@ impl Timeline {
         let mut index = 0;
         let own =
             self.steps_until(moment.branch, moment.index).map(|(end, step)| (end, Some(step)));
-        // The empty stretch puts the first notes before all steps; the last one is what was played on.
+        // The empty first range puts the opening notes before all steps. The last range covers the actions
+        // after the scenario's own steps.
         for (end, step) in [(0, None)].into_iter().chain(own).chain([(moment.index, None)]) {
             match step {
                 Some(Step::Note(..)) => continue,
@@ -117,7 +118,7 @@ impl Timeline {
         writer.end_automatic();
     }
 
-    /// The number of the first actions that the `fail` or `recover` after them stands for.
+    /// The number of leading actions that are implied by the `fail` or `recover` action that follows them.
     pub(super) fn prelude_length(
         &self,
         world: &World,
@@ -163,7 +164,7 @@ impl Writer<'_> {
         }
     }
 
-    /// Ends a stretch of what happens by itself.
+    /// Writes out the pending sequence of actions that the scheduler would have chosen by itself.
     fn end_automatic(&mut self) {
         if self.automatic == 0 {
             return;

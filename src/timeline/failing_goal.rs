@@ -6,12 +6,12 @@ use super::Timeline;
 
 /// The most evaluations of properties along a run. Each may take the work of a whole action.
 const EVALUATIONS_MAX: u64 = 256;
-/// The most work of replaying it. The page waits for it.
+/// The maximum units of work for replaying the run, since the page waits for the result.
 const WORK_MAX: u64 = 1_000_000;
 
 impl Timeline {
-    /// Of the properties that are false where the loop begins, the one that was last met longest ago. One
-    /// that must stay true is never met.
+    /// Among the liveness properties that are false at the start of the loop, returns the one that has been
+    /// unmet for longest. A property that must stay true counts as never met.
     pub fn failing_goal(&self, start: u64, end: u64) -> Option<&Handler> {
         let branch = self.cursor.branch;
         let first = self.world_at(branch, start);

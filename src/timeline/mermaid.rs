@@ -18,7 +18,7 @@ impl Timeline {
     ) -> Vec<String> {
         let nodes = 0..self.scenario.config.nodes;
         let mut diagram = Diagram::new(nodes.map(|node| NodeId(node).to_string()).collect());
-        // A replay may take seconds, so the records serve wherever they can.
+        // Replaying may take seconds, so the stored event records are used wherever they suffice.
         let mut world = self.origin.clone();
         for index in 0..self.length(branch) {
             let Some((action, event)) = self.action(branch, index).zip(self.event(branch, index))
@@ -40,7 +40,7 @@ impl Timeline {
                     continue;
                 }
                 ActionKind::Invoke { node, .. } => *node = Some(NodeId(event.second as u16)),
-                // These name the content of their message.
+                // The notes for these actions mention the content of their message.
                 ActionKind::Duplicate(_) | ActionKind::Delay { .. } => {
                     world = self.world_from(&world, branch, index);
                 }

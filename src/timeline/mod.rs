@@ -37,7 +37,7 @@ pub const BRANCHES_MAX: usize = 1000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BranchId(pub u32);
 
-/// A moment: so many actions along a branch.
+/// A position in the timeline: a branch and a number of actions along it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Moment {
     /// The branch.
@@ -46,7 +46,7 @@ pub struct Moment {
     pub index: u64,
 }
 
-/// One line of time. Its actions begin where it leaves its parent.
+/// One branch of the timeline. It stores only the actions after the point where it forks from its parent.
 pub struct Branch {
     parent: Option<(BranchId, u64)>,
     actions: Vec<Action>,
@@ -94,7 +94,8 @@ pub struct Timeline {
     /// For each step of the scenario, the actions it unfolded to on the first branch.
     ranges: Vec<(u64, u64)>,
     expectations: expectations::Expectations,
-    /// The page's clock between two actions; the next action by hand happens then.
+    /// The page's clock in milliseconds, which may lie between two actions. The user's next action happens at
+    /// this time.
     moment_ms: u64,
     /// The record of the run, made while it is opened from a link.
     digest: Option<Digest>,
@@ -199,7 +200,8 @@ impl Timeline {
         id
     }
 
-    /// The next action: the recorded one, or else the one that is due by itself. By hand there is none.
+    /// The next action: the recorded one, or else the one that the scheduler picks. In manual mode the
+    /// scheduler picks none.
     pub fn next(&self) -> Option<Action> {
         if let Some(action) = self.action(self.cursor.branch, self.cursor.index) {
             return Some(action.clone());
@@ -222,8 +224,8 @@ impl Timeline {
         self.is_continuing = is_continuing;
     }
 
-    /// Lets things happen by themselves from now on, or not. Random runs stay random: what a `step`
-    /// of theirs means depends on it.
+    /// Switches between automatic and manual scheduling from now on. Random runs stay random, since the
+    /// meaning of their `step` lines depends on it.
     pub fn set_pace(&mut self, pace: Pace) {
         if self.scenario.pace.schedule() == pace.schedule() {
             self.scenario.pace = pace;
@@ -323,12 +325,13 @@ impl Timeline {
             self.act_now(action)?;
         }
         if at_ms > self.world.now_ms() {
-            // There must be room for both, or neither happens.
+            // Both the passing of time and the action must fit within the limit on actions, or neither is
+            // applied.
             if self.cursor.index + 2 > ACTIONS_MAX {
                 return Err(Refusal::Bound("actions in a run", ACTIONS_MAX));
             }
             self.act(&ActionKind::Wait.at(at_ms))?;
-            // The clock is another now, so the world must be asked again.
+            // The clock has advanced, so the action must be validated again.
             return self.act(&kind.at(at_ms));
         }
         self.act_checked(&kind.at(at_ms))
@@ -339,7 +342,7 @@ impl Timeline {
             return Err(Refusal::Bound("branches", BRANCHES_MAX as u64));
         }
         let at = self.cursor.index;
-        // Leave from the branch that the past belongs to, not from a sibling that forks here too.
+        // Fork from the branch that owns the preceding actions, not from a sibling that also forks here.
         let mut parent = self.cursor.branch;
         while let Some((grandparent, fork)) = self.branch(parent).parent
             && at <= fork
@@ -366,7 +369,8 @@ impl Timeline {
     pub fn end_here(&mut self) -> Result<(), Refusal> {
         let Moment { branch, index } = self.cursor;
         self.start_branch()?;
-        // As a child, and not a sibling, the new branch has the notes of a branch that is left at its start.
+        // If the old branch is left at its very start, make the new one its child instead of its sibling, so
+        // that it inherits the notes.
         if self.branch(branch).start() == index {
             self.branches[self.cursor.branch.0 as usize].parent = Some((branch, index));
         }
@@ -413,7 +417,8 @@ impl Timeline {
             let Some((parent, at)) = holder.parent else { break };
             (id, bound) = (parent, bound.min(at));
         }
-        // The present world and the recent one serve as well, where they lie on the path and nearer.
+        // The current world and the cached recent one can replace a checkpoint if they lie on the path and
+        // are closer.
         let recent = self.recent.as_ref().map(|(on, world)| (*on, world));
         for (on, world) in recent.into_iter().chain([(self.cursor.branch, &self.world)]) {
             let at = world.step();
@@ -425,7 +430,7 @@ impl Timeline {
         let mut world = start.1.clone();
         for place in start.0..index {
             if let Some(action) = self.action(branch, place) {
-                // It was possible once, and the same world refuses nothing the second time.
+                // The action was applied to the same state before, so replaying it cannot fail.
                 let replayed = world.apply(action);
                 debug_assert!(replayed.is_ok(), "replaying {action:?}: {replayed:?}");
             }
@@ -443,7 +448,7 @@ impl Timeline {
     pub fn run_within(&mut self, until_ms: u64, work: u64) -> u64 {
         let (mut applied, before) = (0, self.world.work());
         let violations = self.world.violations().len();
-        // At random no time passes, and nothing would ever be due too late.
+        // With random scheduling no time passes, so the time limit would never be reached.
         if self.scenario.pace == Pace::AtRandom {
             return u64::from(self.forward());
         }

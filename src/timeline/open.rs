@@ -1,5 +1,5 @@
-//! Opening a scenario: its steps are carried out once, and what they narrate and expect is kept
-//! with the moments it belongs to.
+//! Opens a scenario: runs its steps once, and stores its notes and expectations with the positions in the run
+//! to which they belong.
 
 use std::mem::take;
 
@@ -14,7 +14,7 @@ use stdx::{Phrase, Say, phrase};
 /// Why a scenario cannot be opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum OpenError {
-    /// The cluster cannot run so.
+    /// The cluster cannot be set up with the scenario's configuration.
     Setup(SetupError),
     /// A step is impossible.
     Step {
@@ -22,7 +22,7 @@ pub enum OpenError {
         step: usize,
         /// The step as it is written.
         text: Phrase,
-        /// Why.
+        /// The reason why the step is impossible.
         error: StepError,
     },
 }
@@ -47,18 +47,18 @@ impl std::error::Error for OpenError {}
 pub struct ExpectationResult {
     /// The step, from zero.
     pub step: usize,
-    /// After how many actions.
+    /// The number of actions before the expectation.
     pub index: u64,
     /// The expectation as it is written.
     pub text: Phrase,
-    /// The fact in its place; `None` where it was met.
+    /// What was found instead of the expected fact; `None` if the expectation was met.
     pub failure: Option<Phrase>,
 }
 
 /// Narration and the moment it begins at.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Note {
-    /// After how many actions.
+    /// The number of actions before the note.
     pub index: u64,
     /// The text, by language.
     pub words: Words,
@@ -101,7 +101,8 @@ impl Timeline {
         Ok((timeline, difference))
     }
 
-    /// As [`Timeline::divergence`], from what was noted while the run was opened; nothing if that was cut.
+    /// Like [`Timeline::divergence`], but uses the digests collected while the run was opened. `None` if the
+    /// opening was cut short.
     pub fn noted_difference(&mut self, recorded: &Recorded) -> Option<Phrase> {
         let Digest { digests, last, .. } = self.digest.take()?;
         let (actions, fingerprint) = last?;
@@ -114,7 +115,8 @@ impl Timeline {
         Ok(Timeline::new(scenario, origin))
     }
 
-    /// Has [`Timeline::unfold`] note what [`Timeline::noted_difference`] compares with this recording.
+    /// Makes [`Timeline::unfold`] collect the digests that [`Timeline::noted_difference`] compares with this
+    /// recording.
     pub fn take_notes_for(&mut self, recorded: &Recorded) {
         self.digest = Some(Digest::new(stride(recorded.actions)));
     }
@@ -181,7 +183,8 @@ impl Timeline {
         (steps / self.scenario.steps.len().max(1) as u64).max(self.world.used_permille()).min(999)
     }
 
-    /// Ends the opening where it is. The actions so far stay, and the steps that are not complete go.
+    /// Stops opening the scenario. The actions so far are kept, and the steps that are not complete are
+    /// removed.
     pub fn cut(&mut self) {
         self.scenario.steps.truncate(self.ranges.len());
         (self.unfolding, self.digest, self.loop_start) = (None, None, None);
@@ -209,8 +212,8 @@ impl Timeline {
         notes
     }
 
-    /// Leaves out what is told after a moment of the first branch: it was written for another course
-    /// of things.
+    /// Removes the notes after action `index` of the first branch, since they were written for a different
+    /// run.
     pub fn end_narration(&mut self, index: u64) {
         let steps = take(&mut self.scenario.steps).into_iter().zip(take(&mut self.ranges));
         let is_kept = |(step, (start, _)): &(Step, (u64, u64))| {
@@ -260,11 +263,11 @@ impl Timeline {
     }
 }
 
-/// Notes of a run while it is replayed.
+/// The fingerprints collected while a run is replayed, for comparison with the recording in its link.
 pub(super) struct Digest {
     /// The number of actions between two digests.
     stride: u64,
-    /// The lowest four bits of the fingerprint at these moments.
+    /// The lowest four bits of the world's fingerprint, taken every `stride` actions.
     digests: Vec<u8>,
     /// The number of all actions and the fingerprint after them.
     last: Option<(u64, u64)>,
@@ -295,7 +298,7 @@ fn difference(replayed: &Recorded, recorded: &Recorded) -> Option<Phrase> {
     let pairs = replayed.digests.iter().zip(&recorded.digests);
     let same = pairs.take_while(|(one, other)| one == other).count() as u64;
     let first = (same * stride).min(end);
-    // Without digests it may be anywhere.
+    // Without digests, the first difference may be anywhere in the run.
     let span = if recorded.digests.is_empty() { recorded.actions.max(1) } else { stride };
     let last = (same * stride + span).min(recorded.actions.max(end));
     let place = if span == 1 || first == last {
@@ -311,7 +314,8 @@ fn difference(replayed: &Recorded, recorded: &Recorded) -> Option<Phrase> {
     ))
 }
 
-/// The most digests a link carries: more would make it long, and a few already say where.
+/// The maximum number of digests in a link. More would make the link long, and a few are enough to locate a
+/// difference.
 const DIGESTS_MAX: u64 = 64;
 
 /// The number of actions between two digests.

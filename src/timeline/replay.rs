@@ -1,5 +1,5 @@
-//! Replays a run with one more rule: what people did is done again, and what happens by itself follows the
-//! rule.
+//! Replays a run with one more rule switched on. The user's actions are repeated, and the scheduled events
+//! follow from the new rule.
 
 use super::{BranchId, Moment, Timeline};
 use crate::model::action::{Action, ActionKind};
@@ -9,16 +9,19 @@ use crate::scenario::{MessageVerb, Pace, Scenario, Selector, Step};
 use crate::world::{Refusal, World};
 use stdx::{Phrase, Say};
 
-/// The most actions that are played to learn from where on a rule keeps a promise.
+/// The maximum number of actions replayed to find the step from which a rule prevents a violation.
 const ACTIONS_TRIED_MAX: u64 = 200_000;
 
-/// The most units of work for the same. The page waits for it.
+/// The maximum units of work for finding the rules that prevent a violation, since the page waits for the
+/// result.
 const WORK_TRIED_MAX: u64 = 4_000_000;
 
-/// The actions for which a trial goes on by itself: a late rule may only put the violation off.
+/// The number of actions for which a trial continues past the recorded run, since a rule switched on late may
+/// only postpone the violation.
 const AFTERMATH: u32 = 200;
 
-/// A world that takes no action beyond so much work: with one more rule a run may be far more costly.
+/// A world that refuses further actions beyond a work limit, since a run may be far more costly with one more
+/// rule on.
 struct Trial {
     world: World,
     work_max: u64,
@@ -37,9 +40,9 @@ impl Driver for Trial {
     }
 }
 
-/// An action, by hand or by time, in a form that another run understands.
+/// A manual or scheduled action, in a form that can be repeated in a different run.
 enum Deed {
-    /// Whatever was due by then, in milliseconds.
+    /// All events that are due by this time, in milliseconds.
     Due(u64),
     /// Something done to a message.
     Message(u64, MessageVerb, Selector),
@@ -47,12 +50,12 @@ enum Deed {
     Act(Action),
 }
 
-/// A rule that would have kept a promise.
+/// A rule that would have prevented the violation of an invariant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Prevention {
     /// The rule.
     pub rule: RuleId,
-    /// After how many actions it must be on, at the latest that is known.
+    /// The latest known point, as a number of actions, at which switching the rule on prevents the violation.
     pub from: u64,
     /// The action, counted from one, at which it would have applied; `None` for a rule that decides what a
     /// crash leaves.
@@ -90,9 +93,9 @@ impl Timeline {
         suspected
     }
 
-    /// The rules, of those given, with which the present run keeps the promise that it has broken, and from
-    /// where on. The first is the one that would have applied last; rules that only put the
-    /// violation off follow all others.
+    /// Returns those of `rules` that would have prevented the current run's violation of `invariant`, each
+    /// with the step from which it must be on. The rule that can be switched on latest comes first; rules
+    /// that only postpone the violation follow all others.
     pub fn preventions(&self, invariant: u8, rules: RuleSet) -> Vec<Prevention> {
         let broken = self.world.violations().iter().find(|one| one.invariant == invariant);
         let Some(broken) = broken.map(|violation| violation.step) else { return Vec::new() };
@@ -114,7 +117,8 @@ impl Timeline {
                 moments.extend(crashes.iter().rev().map(|at| (at - 1, None)));
             }
             moments.push((0, first.flatten()));
-            // A moment that saves only the recorded run gives way to one that saves its aftermath too.
+            // Prefer a starting point that also prevents the violation after the end of the recorded run to
+            // one that only postpones it.
             let mut postponement = None;
             for (from, at) in moments {
                 if tries == 0 {
@@ -192,7 +196,7 @@ impl Timeline {
             return Err("the run has changed".into());
         }
         self.seek(self.cursor.branch, from);
-        // An escape may be the run without its last steps.
+        // The other run may be just a prefix of this one, so the new branch is started explicitly.
         self.start_branch().map_err(|refusal| refusal.said())?;
         let mut actions = (from..).map_while(|index| other.action(BranchId(0), index));
         let result = actions.try_for_each(|action| self.act(action));
@@ -246,7 +250,8 @@ fn deed(world: &World, pace: Pace, action: &Action) -> Deed {
     }
 }
 
-/// Does it all again, but for switching a rule. What that rule has made impossible is left out.
+/// Repeats the actions in `deeds`, except those that switch `rule`. Actions that the rule has made impossible
+/// are skipped.
 fn perform(driver: &mut dyn Driver, pace: Pace, rule: RuleId, deeds: &[Deed]) {
     for deed in deeds {
         let now_ms = driver.world().now_ms();

@@ -4,8 +4,8 @@ use language::Fairness;
 
 use crate::scenario::Scenario;
 
-/// The first declaration that an answer changes. Both texts are compared as they are read, since an answer
-/// could also switch one off by giving its name another meaning.
+/// Returns the name of the first declaration that an answer changes. The parsed declarations are compared,
+/// since an answer could also disable one by redefining its name.
 pub(super) fn changed(outline: &Scenario, answer: &Scenario) -> Option<String> {
     let (given, found) = (outline.config.design()?, answer.config.design()?);
     let [one, other] = [given, found].map(|it| {

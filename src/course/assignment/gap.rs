@@ -1,6 +1,8 @@
-//! The code in a gap, as far as a task must know it: that it is complete, and what it changes.
+//! Scans the code that fills a gap of a task, just enough to tell whether it is syntactically complete and
+//! what it modifies.
 
-/// The methods that change a list, a set or a dictionary, and those that return a new one.
+/// The methods that modify a list, a set or a dictionary in place. `COPYING` lists methods that return a new
+/// one.
 const CHANGING: [&str; 11] = [
     "add",
     "append",
@@ -18,7 +20,8 @@ const COPYING: [&str; 3] = ["copy", "split", "union"];
 
 /// The assignments and deletions of a gap, and its calls of methods that change their object.
 pub struct Gap {
-    /// The line of each, and its left side or its object, without strings, indices and arguments.
+    /// For each assignment, deletion or modifying call: its line and the expression that it modifies, without
+    /// strings, indices and arguments.
     targets: Vec<(u32, String)>,
     /// Each word outside comments, with its line. Those in strings count, since an f-string holds code.
     words: Vec<(u32, Vec<u8>)>,
@@ -28,7 +31,7 @@ fn is_of_name(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || byte == b'_' || !byte.is_ascii()
 }
 
-/// True if code has `my.` and this field.
+/// True if `code` mentions `my.<field>`.
 pub fn names(code: &str, field: &str) -> bool {
     let name = ["my.", field].concat();
     code.match_indices(&name)
@@ -101,7 +104,7 @@ impl Gap {
         (quote.is_none() && brackets.is_empty()).then_some(Gap { targets, words })
     }
 
-    /// The first line that has a name.
+    /// The number of the first line of the gap that mentions `name`.
     pub fn line_with(&self, name: &str) -> Option<u32> {
         self.words.iter().find(|(_, word)| word == name.as_bytes()).map(|(line, _)| *line)
     }
@@ -120,7 +123,7 @@ fn ends_with_name(code: &[u8]) -> bool {
     KEYWORDS.iter().all(|keyword| keyword.as_bytes() != word)
 }
 
-/// The object of the method with whose name code ends, if that method changes it.
+/// If `code` ends with the name of a method that modifies its receiver, returns that receiver.
 fn changed_object(code: &[u8]) -> Option<String> {
     let path = code.rsplit(|byte| !is_of_name(*byte) && *byte != b'.').next()?;
     let (object, method) = std::str::from_utf8(path).ok()?.rsplit_once('.')?;

@@ -8,9 +8,9 @@ use stdx::conclusion::{Conclusion, INTERRUPTED, LIMIT, Outcome};
 /// The result for one requirement.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Grade {
-    /// It is met within the task's budget.
+    /// The requirement is met within the task's search budget.
     Met,
-    /// It is not met, for this reason.
+    /// The requirement is not met, for the given reason.
     Failed(Phrase),
     /// The search reached a limit, could not judge a history, or had nothing to judge.
     Undecided,
@@ -20,8 +20,9 @@ pub enum Grade {
 pub fn conclusion(search: &dyn Exploration, is_goal: bool) -> Conclusion {
     // The other requirements of the task have searches of their own.
     let facts = SearchFacts::of(search).without(&["unchecked", "directives", "no-invariant"]);
-    // Without a design, a task asks for liveness on one schedule and for the draws of its seed. Its verdict
-    // says so. Otherwise no task whose terms grow, such as an election, could be passed.
+    // Unless the protocol is a design, a task requires liveness only on one schedule and for the random draws
+    // of its seed, and its verdict says so. Otherwise no task with unbounded terms, such as an election,
+    // could be passed.
     let is_design = search.scenario().config.is_design();
     let facts = facts.without(if is_design { &[] } else { &["cycles", "unbounded", "sampled"] });
     if is_goal { facts.reachability() } else { facts.conclusion() }

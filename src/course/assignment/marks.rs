@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::markup::{Directive, directive, is_task};
 
-/// The facts that the `#:` lines of source code give.
+/// The information that an editor takes from the `#:` lines of a task's source code.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]

@@ -14,7 +14,7 @@ pub const OF_SCENARIO: [&str; 8] =
 pub const OF_SEARCH: [&str; 4] = ["allow", "offer", "silent", "states"];
 const OTHERS: [&str; 6] = ["budget", "always", "reach", "readonly", "id", "checksum"];
 const REPEATABLE: [&str; 7] = ["set", "allow", "offer", "silent", "always", "reach", "readonly"];
-/// The most directives. Each may cost a search, which begins when a link is opened.
+/// The maximum number of directives in a task. Each may cost a search, which begins when a link is opened.
 const DIRECTIVES_MAX: usize = 40;
 
 pub struct Directive<'a> {
@@ -68,7 +68,8 @@ pub fn difference<'a>(source: &str, outline: &'a str) -> Option<(u32, Option<&'a
     }
 }
 
-/// The numbered lines outside the gaps, and the last of each gap; without blank ones and the checksum.
+/// The lines outside the gaps with their numbers, including the `#: end` line of each gap. Blank lines and
+/// the checksum are left out.
 #[cfg(not(target_arch = "wasm32"))]
 fn given_lines(source: &str) -> impl Iterator<Item = (u32, &str)> {
     let mut is_in_gap = false;
@@ -110,7 +111,7 @@ impl<'a> Markup<'a> {
         }
         let given = given.trim();
         let checksum = format!("{:012x}", hash_of(given) >> 16);
-        // Only a text for students has gaps that are called answers, and it has a checksum.
+        // Only the students' version marks its gaps with `#: answer`, and that version has a checksum.
         let changed = match markup.first("checksum") {
             Some(line) => (line.value != checksum).then_some(line.number),
             None => {

@@ -39,7 +39,7 @@ const STATES_MAX: u32 = 1_000_000;
 pub struct Assignment {
     /// Its name in the course, if it is part of one.
     pub id: Option<String>,
-    /// The instruction; English stands in for missing Chinese.
+    /// The task's instructions. The English text is used if there is no Chinese one.
     pub about: super::Words,
     /// A checksum of everything outside the gaps: the same for a task and all answers to it.
     pub checksum: String,
@@ -57,7 +57,7 @@ pub struct Assignment {
     pub handout: Option<String>,
 }
 
-/// One search, and the end that it must come to.
+/// A requirement of a task: one search, and the result that the search must have.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
@@ -73,7 +73,7 @@ pub struct Requirement {
 }
 
 impl Requirement {
-    /// It as the task writes it, such as `always invariants`.
+    /// The requirement as it is written in the task, such as `always invariants`.
     pub fn name(&self) -> String {
         [if self.is_goal { "reach " } else { "always " }, &self.subject].concat()
     }

@@ -41,8 +41,8 @@ pub fn search(
     Ok(search)
 }
 
-/// The grade of a teacher's text for what it asks of students: it is met if empty gaps fail. `None` for a
-/// student's text.
+/// Grades whether a teacher's task demands anything of students: the grade is `Met` if the task fails with
+/// its gaps left empty. `None` for a student's version.
 pub fn grade_handout(task: &Assignment) -> Option<Grade> {
     Some(Grade::with_doubt(&handout_conclusion(task)?).0)
 }

@@ -1,4 +1,5 @@
-//! A scenario's `job` blocks: what the system is for, how to try it, and the words for either result.
+//! A scenario's `job` blocks. Each says what the system is for, how to test that, and which text to show on
+//! success or failure.
 
 use super::{Assignment, Evaluator, Play, Words, filled, names};
 use crate::model::action::ActionKind;
@@ -17,7 +18,8 @@ pub struct Attempt {
     evaluator: Evaluator,
 }
 
-/// The `if` lines of a block without a goal, with their variables filled in. They say what its words say.
+/// The `if` lines of a job block without a goal, with their variables filled in. They express as conditions
+/// what the block's text claims.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Statement(Vec<String>);
 
@@ -40,8 +42,8 @@ impl Attempt {
         !self.goal.is_empty()
     }
 
-    /// A block without a goal states its result: it fails if it has words for a failure.
-    /// `None` if the goal cannot be evaluated.
+    /// Whether the job's goal holds in `world`; `None` if the goal cannot be evaluated. A block without a
+    /// goal counts as failed if it has a failure text, and as met otherwise.
     pub fn is_met(&mut self, play: &Play, world: &World) -> Option<bool> {
         if !self.has_goal() {
             return Some(self.fails.en.is_empty());

@@ -1,5 +1,6 @@
-//! Whether an attempt at a goal came too late. Many goals depend on an operation that is under way when the
-//! run opens, so the stored solution is tried from both moments.
+//! Decides whether the user's attempt at a challenge came too late. Many goals depend on an operation that is
+//! in progress when the run opens, so the stored solution is tried both from the opening and from the step of
+//! the attempt.
 
 use super::{Block, Play};
 use crate::timeline::{Moment, Timeline};
@@ -25,7 +26,8 @@ impl Play {
         index > opening && works_from(index) == Some(false) && works_from(opening) == Some(true)
     }
 
-    /// Skips the steps that have become impossible. `None` if the trial reaches a limit.
+    /// Whether the challenge's solution reaches its goal when started at `moment`, skipping steps that have
+    /// become impossible. `None` if the trial reaches a limit.
     fn works_from(&self, challenge: &Block, timeline: &Timeline, moment: Moment) -> Option<bool> {
         let is_bounded = |run: &Timeline| {
             run.world().step() <= super::SOLUTION_ACTIONS_MAX

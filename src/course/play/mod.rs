@@ -19,9 +19,10 @@ use crate::scenario::{Scenario, TextError, text};
 use crate::timeline::{BranchId, Moment, Timeline};
 use stdx::{Phrase, Say, phrase};
 
-/// The most actions of a start with a solution. The page replays them while the user waits.
+/// The maximum number of actions in a challenge's start and solution together. The page replays them while
+/// the user waits.
 const SOLUTION_ACTIONS_MAX: u64 = 5_000;
-/// The most units of work of those actions.
+/// The maximum units of work for replaying a challenge's start and solution.
 const SOLUTION_WORK_MAX: u64 = 10_000_000;
 
 /// The parsed blocks of a scenario.
@@ -34,7 +35,7 @@ pub struct Play {
     moves: Vec<Block>,
     pub challenges: Vec<Block>,
     setbacks: Vec<Block>,
-    /// Jobs of one name are alternatives too.
+    /// The job blocks. Blocks with the same name are alternatives.
     jobs: Vec<Block>,
 }
 
@@ -43,10 +44,10 @@ pub struct Play {
 pub struct Block {
     pub id: String,
     line: u32,
-    /// The title, the text of a setback, or the words for a job that works.
+    /// The title of a move or challenge, the text of a setback, or the success text of a job.
     pub title: Words,
     pub hint: Words,
-    /// The caption of a move, in place of the sentences of its steps; or the words for a job that fails.
+    /// The caption of a move, shown instead of the captions of its steps; or the failure text of a job.
     note: Words,
     /// The `if` lines, or the `goal` and `then` lines of a challenge.
     conditions: Vec<String>,
@@ -116,7 +117,7 @@ impl Play {
         Words { en: longest(|words| &words.en), zh: longest(|words| &words.zh) }
     }
 
-    /// The run of the start, at its end.
+    /// Runs the scenario from which solutions begin, and returns its timeline at the last step.
     pub(super) fn started(&self, challenge: &Block) -> Result<Timeline, TextError> {
         let mut timeline =
             Timeline::begin(self.start.clone()).map_err(|why| challenge.error(why))?;

@@ -8,7 +8,8 @@ use crate::timeline::{Moment, Timeline};
 use crate::world::{Refusal, World};
 use stdx::{Phrase, Say, phrase};
 
-/// The most units of work for the trials of one alternative. The page asks at every step.
+/// The maximum units of work for trying one alternative of a move. It is limited because the page asks which
+/// moves are possible at every step.
 const TRIAL_WORK_MAX: u64 = 200_000;
 
 /// The prefix of a step that is taken for every assignment of its own variables for which it is possible.
@@ -65,8 +66,8 @@ impl Driver for Trial {
     }
 }
 
-/// Replaces `$next` by the number of the next request or command, and `$(a|b|c)` by the option whose turn
-/// that number makes it. So a repeated move writes a new value.
+/// Replaces `$next` by the number of the next request or command, and `$(a|b|c)` by the option that this
+/// number selects in rotation. A repeated move therefore writes a new value.
 pub(super) fn with_turn(text: &str, earlier: usize) -> String {
     let mut text = text.replace("$next", &(earlier + 1).to_string());
     while let Some((before, rest)) = text.split_once("$(")

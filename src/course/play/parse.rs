@@ -14,7 +14,7 @@ use stdx::phrase;
 /// The most moves of different names: more buttons do not fit on a phone.
 const MOVES_MAX: usize = 3;
 const CHALLENGES_MAX: usize = 9;
-/// The most lines of all blocks but `start`.
+/// The maximum total number of lines in a scenario's blocks, not counting `start`.
 const LINES_MAX: usize = 500;
 
 impl Play {
@@ -151,7 +151,7 @@ fn is_tried(kind: &str) -> bool {
 }
 
 impl Block {
-    /// True for a job with steps, or with words for both results.
+    /// True if the block must have a goal: a job with steps, or with both a success text and a failure text.
     fn needs_goal(&self) -> bool {
         !self.steps.is_empty() || !(self.title.en.is_empty() || self.note.en.is_empty())
     }

@@ -1,4 +1,4 @@
-//! The claims of one `<consensus-playground>` element.
+//! Extracts what can be checked from one `<consensus-playground>` element.
 
 use crate::input::embed::{self, ATTRIBUTES};
 
@@ -73,7 +73,7 @@ fn is_foreign(name: &str) -> bool {
         || name.contains([':', '.'])
 }
 
-/// True for a value that a template fills in, or that is shortened to talk about it.
+/// True if an attribute value is filled in by a template, or is abbreviated as an example.
 fn is_computed(value: &str) -> bool {
     is_escaped(value)
         || !value.contains('\n') && ["{", "<%", "<?", "…"].iter().any(|sign| value.contains(sign))

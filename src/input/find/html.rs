@@ -11,14 +11,15 @@ use super::{Found, Lines, Markup, Unchecked, blank, element};
 const CLASSES: [&str; 2] = ["language-consensus", "consensus"];
 pub(super) const ELEMENT: &str = "consensus-playground";
 
-/// `<code class="language-consensus">…</code>`, and other code that is a scenario.
+/// Collects the scenarios in `<code class="language-consensus">…</code>` and in other code elements that look
+/// like a scenario.
 pub(super) fn take_code(rest: &mut String, lines: &Lines<'_>, found: &mut Vec<Found>) {
     for (open, close) in [("<pre", "</pre>"), ("<code", "</code>")] {
         let mut from = 0;
         while let Some(end) = rest[from..].find(close).map(|at| from + at) {
             let before = from;
             from = end + close.len();
-            // The last one before the end: others are only talked about.
+            // Use the last start tag before the end tag: earlier ones are only mentioned in the prose.
             let Some(start) = rest[before..end].rfind(open).map(|at| before + at) else { continue };
             let Some(Code { text, place, is_ours }) = code(&rest[start..end]) else { continue };
             if is_ours || text.trim_end().contains('\n') && files::opens_scenario(&text) {
@@ -34,11 +35,11 @@ pub(super) fn take_code(rest: &mut String, lines: &Lines<'_>, found: &mut Vec<Fo
 
 /// The contents of an element for code.
 struct Code {
-    /// Without the tags that colour it.
+    /// The code, without the tags for syntax highlighting.
     text: String,
     /// Its offset.
     place: usize,
-    /// True if it is said to be a scenario.
+    /// True if the markup labels the code as a scenario.
     is_ours: bool,
 }
 
@@ -127,7 +128,8 @@ pub(super) fn take_tags(rest: &mut String, name: &str) -> Vec<Tag> {
     found
 }
 
-/// In a quotation of Markdown, the `>` of the next line would end a tag that starts at this offset.
+/// Blanks the `>` markers of a Markdown block quote, which would otherwise end a multi-line tag that starts
+/// at `offset`.
 fn blank_quotation_marks(rest: &mut String, offset: usize) {
     let marks = |text: &str| -> Vec<usize> {
         let margin = text.len() - text.trim_start_matches([' ', '\t', '>']).len();

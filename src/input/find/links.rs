@@ -5,7 +5,8 @@ use crate::scenario::link::{self, LinkError};
 
 use super::{Claim, Found, Lines};
 
-/// `joins` accepts links that a mail program has wrapped. In a published document such a link is broken.
+/// Finds the playground's URLs in a text. With `joins`, links that a mail program has wrapped over several
+/// lines are rejoined. In a published document such a link is broken.
 pub(super) fn addresses(text: &str, lines: &Lines<'_>, joins: bool) -> Vec<Found> {
     let (mut offsets, mut candidates) = (Vec::new(), Vec::new());
     let mut offset = 0;
@@ -16,7 +17,7 @@ pub(super) fn addresses(text: &str, lines: &Lines<'_>, joins: bool) -> Vec<Found
         let is_candidate = address.contains(['#', '?', '%'])
             || address.contains("/s/")
             || files::is_packed_run(address);
-        // A link that is shortened to talk about it, such as `#v1.…`, is no claim.
+        // A link that is abbreviated as an example, such as `#v1.…`, is not checked.
         if is_candidate && !word.contains('…') {
             offsets.push(offset + start);
             candidates.push(address);

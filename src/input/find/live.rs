@@ -14,9 +14,9 @@ pub struct LiveRun {
     /// As in [`Found`].
     pub line: usize,
     pub claim: Claim,
-    /// Those of an element.
+    /// The attributes, if the run is embedded by an element.
     pub attributes: Vec<(String, String)>,
-    /// All of its markup.
+    /// The byte range of the run's whole markup in the document.
     pub span: Range<usize>,
     pub form: Form,
 }
@@ -25,7 +25,8 @@ pub enum Form {
     Fence,
     /// A frame, or a code block in HTML.
     Html,
-    /// With the offset for a poster; `None` if the author has put an image there.
+    /// An embedding element, with the offset at which to insert a poster image; `None` if the author has put
+    /// an image there.
     Element(Option<usize>),
 }
 
@@ -79,7 +80,7 @@ fn with_content(tag: &Tag, name: &str, lower: &str) -> Range<usize> {
     tag.span.start..tag.span.end + length.unwrap_or(0)
 }
 
-/// The code samples and the comments.
+/// The ranges of code samples and comments, in which markup shows no run.
 fn hidden(lines: &Lines<'_>, runs: &[LiveRun]) -> Vec<Range<usize>> {
     let samples = markdown::code(lines.text).samples.into_iter();
     let mut hidden: Vec<_> =

@@ -16,7 +16,7 @@ const DEPTH_MAX: usize = 8;
 #[derive(Default)]
 pub(super) struct Code {
     pub(super) blocks: Vec<Block>,
-    /// Other code. A page shows the markup in it as text.
+    /// The code blocks that are not scenarios. A published page shows the markup in them as text.
     pub(super) samples: Vec<Range<Point>>,
 }
 
@@ -49,7 +49,8 @@ fn take_blocks(markdown: &str, before: usize, depth: usize, found: &mut Code) {
             Event::End(TagEnd::CodeBlock) => {
                 let first = before + lines.at(range.start);
                 let last = before + lines.at(range.end.max(range.start + 1) - 1);
-                // The line that opens a fence is none of the text; indented text has no such line.
+                // A fenced block has an opening line that is not part of its text; an indented block has
+                // none.
                 let mut opening = if info.is_some() { first } else { first - 1 };
                 let is_ours = info.as_deref().is_some_and(|info| language(info) == LANGUAGE);
                 // MyST writes a directive's options before its text.
@@ -57,7 +58,8 @@ fn take_blocks(markdown: &str, before: usize, depth: usize, found: &mut Code) {
                     text.drain(..text.find('\n').map_or(text.len(), |end| end + 1));
                     opening += 1;
                 }
-                // Remarks that generators indent or put between fences are read like the rest.
+                // Site generators write admonitions as indented or fenced blocks, whose content is ordinary
+                // Markdown.
                 let holds_blocks = info.as_deref().is_none_or(|info| info.starts_with('{'));
                 let above = &original.text[..original.start(first - before)];
                 if !is_ours && !is_container(info.as_deref(), above) {

@@ -20,11 +20,11 @@ use std::ops::Range;
 use files::Kind;
 use stdx::Phrase;
 
-/// A claim and its position.
+/// A checkable part of a document, such as a scenario or a link, and its position.
 pub struct Found {
-    /// From 1; for a block, the line before its text.
+    /// The line number, from 1. For a code block, the line before its text.
     pub line: usize,
-    /// From 1; for a block, the column where the lines of its text start.
+    /// The column, from 1. For a code block, the column where the lines of its text start.
     pub column: usize,
     /// What is to be checked.
     pub claim: Claim,
@@ -44,7 +44,7 @@ enum Markup {
 pub enum Claim {
     /// A scenario's text. Line `n` of a block is line `Found::line + n` of the document.
     Text {
-        /// Without the margin of a list or a quotation.
+        /// The scenario, without the indentation or `>` markers of an enclosing list or block quote.
         text: String,
         /// False for the value of an attribute.
         is_block: bool,
@@ -68,7 +68,7 @@ pub enum Unchecked {
     CodeCell,
 }
 
-/// The claims of a document, and its unchecked parts after their lines.
+/// The checkable parts of a document, and the parts that cannot be checked, each with its line number.
 #[derive(Default)]
 pub struct Survey {
     pub found: Vec<Found>,
@@ -94,7 +94,7 @@ struct Block {
     opening: usize,
     last: usize,
     text: String,
-    /// The start of a fence that names our language.
+    /// The position of the opening fence, if the fence labels the block as a scenario.
     fence: Option<Point>,
 }
 

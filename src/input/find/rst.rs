@@ -2,7 +2,7 @@
 
 use super::{Block, CODE_DIRECTIVES, LANGUAGE};
 
-/// True if a document whose name says nothing is reStructuredText.
+/// Guesses from its content whether a document is reStructuredText, for when its file name does not tell.
 pub(super) fn is_rst(document: &str) -> bool {
     let lines = || document.lines().map(str::trim);
     lines().any(|line| directive(line).is_some() || line.ends_with("::"))

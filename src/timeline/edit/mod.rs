@@ -20,7 +20,8 @@ const REPLAY_WORK_MAX: u64 = 25_000_000;
 
 #[derive(Clone, Copy, Debug)]
 pub enum Edit {
-    /// The user's action has just started the present branch. The rest of the `former` branch follows.
+    /// Inserts the user's action, which has just started the current branch. The rest of the `former` branch
+    /// is replayed after it.
     Insert {
         former: Moment,
     },

@@ -1,4 +1,4 @@
-//! The steps of the former branch, and the messages of the edited branch that stand for theirs.
+//! Records the steps of the branch before an edit, and matches its messages with those of the edited branch.
 
 use std::collections::BTreeMap;
 
@@ -77,7 +77,8 @@ impl MessagePairs {
         self.former_of.insert(edited, former);
     }
 
-    /// The message in flight that stands for one of the former branch.
+    /// The message in flight on the edited branch that corresponds to `former`, a message of the original
+    /// branch.
     pub fn find(&self, former: &MessageInfo, world: &World) -> Result<MessageInfo, Obstacle> {
         let shared = (former.sent_step <= self.fork).then_some(&former.id);
         if let Some(id) = shared.or_else(|| self.edited_of.get(&former.id)) {

@@ -13,10 +13,10 @@ use crate::scenario::Pace;
 use crate::timeline::{BranchId, Timeline};
 use crate::world::Refusal;
 
-/// So many steps of a timed run may happen before they are due, to keep their order. Each takes a line of the
-/// scenario, so beyond this number the clock alone decides.
+/// The maximum number of steps of a timed run that may happen before they are due, to preserve their order.
+/// Each needs a line in the scenario, so beyond this number the clock alone decides the order.
 const EARLY_STEPS_MAX: u32 = 200;
-/// An event that is due waits for its turn if it is among so many next steps.
+/// An event that is due is held back until its recorded turn if it is among this many upcoming steps.
 const LOOKAHEAD: usize = 32;
 
 pub(super) struct Replayer<'a> {
@@ -31,7 +31,7 @@ pub(super) struct Replayer<'a> {
 }
 
 impl<'a> Replayer<'a> {
-    /// The timeline stands at the end of the edited branch.
+    /// Creates a replayer. The timeline must be positioned at the end of the edited branch.
     pub fn new(
         timeline: &'a mut Timeline,
         former: BranchId,
@@ -51,7 +51,8 @@ impl<'a> Replayer<'a> {
         }
     }
 
-    /// An inserted delivery that the run had later is that step, moved here with its notes.
+    /// Replays the steps after an inserted action. If that action is a delivery that the original run had
+    /// later, that step counts as moved here, with its notes.
     pub fn insert(mut self) -> Result<EditReport, Obstacle> {
         let EditReport { edited, fork, .. } = self.report;
         for index in fork..self.timeline.cursor.index {
