@@ -5,7 +5,7 @@ use std::io::Read;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
-/// Linux reads no more of a `#!` line.
+/// The most bytes of a `#!` line that Linux reads.
 const FIRST_LINE_BYTES_MAX: u64 = 256;
 
 /// Checks that the program and its interpreter exist and are executable.
@@ -22,7 +22,7 @@ fn find(program: &Path) -> Result<PathBuf, &'static str> {
         file.metadata().is_ok_and(|it| it.is_file() && it.permissions().mode() & 0o111 != 0)
     };
     if program.components().count() == 1 {
-        // Without PATH, the system has folders of its own.
+        // Without PATH, the system searches its own default folders, so the program is not looked up here.
         let Some(folders) = std::env::var_os("PATH") else { return Ok(program.to_owned()) };
         let mut files = std::env::split_paths(&folders).map(|folder| folder.join(program));
         files.find(|file| is_executable(file)).ok_or(match program.is_file() {

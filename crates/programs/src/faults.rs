@@ -1,15 +1,15 @@
-//! Random faults, as steps: a seed always gives the same ones, and they can be written down and played.
+//! Generates random faults as steps. A seed always gives the same steps, which can be saved and replayed.
 
 use stdx::stable_hash::{Purpose, draw};
 
 /// A kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// Some nodes do not hear others.
+    /// The network drops the messages between some nodes.
     Partition,
     /// Nodes are killed and started again.
     Kill,
-    /// Nodes stand still for a while.
+    /// Nodes are suspended for a while.
     Pause,
 }
 
@@ -29,11 +29,11 @@ impl Fault {
     }
 }
 
-/// A fault and its end, each with its time and its step.
+/// The step that starts a fault and the step that heals it, each with its time.
 type Span = [(u64, String); 2];
 
-/// The steps of random faults between so many nodes, a line each. Every fault is healed before the next.
-/// Each kind happens at least once, if need be at shorter intervals.
+/// Returns the steps for random faults among the given number of nodes, one per line. Every fault is healed
+/// before the next. Each kind happens at least once, if need be at shorter intervals.
 pub fn steps(
     faults: &[Fault],
     seed: u64,
@@ -44,8 +44,8 @@ pub fn steps(
     lines(spans(faults, seed, nodes, interval_ms, duration_ms))
 }
 
-/// The same, but the last fault is put off so that it ends with the requests. Otherwise later requests
-/// would repair what a program has lost and never sends again.
+/// Like `steps`, but postpones the last fault so that it ends when the client requests end. Otherwise later
+/// requests would repair what a program has lost and never sends again.
 pub(crate) fn steps_to_the_end(
     faults: &[Fault],
     seed: u64,
@@ -101,7 +101,7 @@ fn schedule(
             return spans;
         }
         let mut all: Vec<u16> = (0..nodes).collect();
-        // At least one, and no more than half.
+        // The fault affects at least one node, and no more than half of the nodes.
         let count = 1 + below(u64::from(nodes / 2)) as usize;
         let chosen: Vec<u16> = (0..count.min(all.len()))
             .map(|_| all.swap_remove(below(all.len() as u64) as usize))

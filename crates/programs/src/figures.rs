@@ -1,4 +1,4 @@
-//! The figures of a run, counted as Maelstrom counts them: exercises are graded by these.
+//! The statistics of a run, computed as Maelstrom computes them, because exercises are graded by them.
 
 use serde_json::{Map, Value, json};
 use stdx::wording::counted;
@@ -6,13 +6,13 @@ use stdx::wording::counted;
 use crate::host::Report;
 use crate::workload::{Operation, Outcome, StableLatencies, Workload, of_clients};
 
-/// Later than this a message came too late for a latency that is judged.
+/// The lag, in microseconds, from which the latency statistics warn that the machine was too slow.
 const LATE: u64 = 10_000;
 
-/// The quantiles of stable latencies that are told.
+/// The quantiles of stable latencies that are reported.
 const QUANTILES: [f64; 5] = [0.0, 0.5, 0.95, 0.99, 1.0];
 
-/// The requests that succeeded, that were refused, and whose outcome is unknown.
+/// Counts the requests that succeeded, that were refused, and whose outcome is unknown.
 fn outcomes<'a>(operations: impl Iterator<Item = &'a Operation>) -> [usize; 3] {
     let mut counts = [0; 3];
     for one in operations {
@@ -29,7 +29,7 @@ fn ratio(count: u64, of: usize) -> Option<f64> {
     (of > 0).then(|| count as f64 / of as f64)
 }
 
-/// The figures as fields of JSON, under Maelstrom's names.
+/// Returns the statistics as JSON fields, under Maelstrom's names.
 pub(crate) fn fields(workload: Workload, report: &Report) -> Value {
     let operations = &report.operations;
     let [done, refused, open] = outcomes(operations.iter());
@@ -56,7 +56,8 @@ pub(crate) fn fields(workload: Workload, report: &Report) -> Value {
     })
 }
 
-/// The figures in words. Exercises are graded by the first line, so it needs no `--verbose`.
+/// Returns the statistics as lines of text. Exercises are graded by the first line, so it is included even
+/// without `--verbose`.
 pub(crate) fn lines(report: &Report, is_verbose: bool) -> Vec<String> {
     let Report { faults, lost, .. } = report;
     let [done, refused, open] = outcomes(report.operations.iter());

@@ -31,7 +31,7 @@ impl RunFiles {
             arguments.workload.history(&[])?;
         }
         let words = arguments.command.iter();
-        // A word may hold paths, as in `--state=FILE` or `sh -c "node FILE"`.
+        // An argument may contain paths, as in `--state=FILE` or `sh -c "node FILE"`.
         let parts = words.clone().filter_map(|it| it.to_str()).flat_map(|it| it.split(['=', ' ']));
         let named = [arguments.bin.as_deref(), arguments.play.as_deref(), nodes_file];
         let inputs = words.map(Path::new).chain(parts.map(Path::new));
@@ -53,7 +53,7 @@ pub(crate) struct Recorder<'a> {
     header: &'a Header,
     has_process: bool,
     has_message: bool,
-    /// The lines before the file is opened.
+    /// The lines that are buffered until the file is opened.
     pending: String,
     /// Unbuffered, so that even SIGKILL loses no event.
     stream: Option<io::Result<Box<dyn Write + Send>>>,

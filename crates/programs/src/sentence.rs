@@ -23,7 +23,7 @@ impl Sentence {
         self
     }
 
-    /// An event that says it.
+    /// Returns `event` with this sentence attached as its text.
     pub(crate) fn said_by(&self, event: Event) -> Event {
         let values: Vec<(&str, &dyn Display)> =
             self.values.iter().map(|(name, value)| (*name, value as &dyn Display)).collect();

@@ -1,8 +1,9 @@
-//! The services that programs may use as nodes of their own: `lin-kv`, `seq-kv`, `lww-kv` and `lin-tso`.
+//! The services that programs can send messages to, as if to other nodes: `lin-kv`, `seq-kv`, `lww-kv` and
+//! `lin-tso`.
 //!
-//! They are as weak as they may be. A read of `seq-kv` may find an old state, though never one before its
-//! client has seen, and the first two after another's write do. `lww-kv` is five copies that tell each other
-//! now and then.
+//! They are as weak as their consistency models allow. A read of `seq-kv` may return an old state, though
+//! never one older than its client has seen, and the first two reads after another client's write do so.
+//! `lww-kv` has five replicas that synchronise occasionally.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -17,10 +18,10 @@ pub const SERVICES: [&str; 4] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
 /// The most states that a sequential store remembers.
 const STATES_MAX: u64 = 32;
 
-/// After another's write, so many requests of a client do not see the newest state.
+/// The number of a client's requests to `seq-kv` that see a stale state after another client's write.
 const STALE_REQUESTS: u64 = 2;
 
-/// The number of copies of an eventual store.
+/// The number of replicas of the eventually consistent store, `lww-kv`.
 const COPIES: usize = 5;
 
 /// Values by their keys, each with the time of its writing.
@@ -31,7 +32,8 @@ pub struct Services {
     seed: u64,
     draws: u64,
     linear: BTreeMap<String, Value>,
-    /// The last values of each key, with the numbers of the states that they began; the newest at the end.
+    /// The recent values of each key, oldest first, each with the number of the state in which it was
+    /// written.
     versions: BTreeMap<String, VecDeque<(u64, Value)>>,
     /// The number of the newest state.
     newest: u64,
@@ -47,7 +49,8 @@ fn error(code: u64, text: &str) -> Value {
     json!({ "type": "error", "code": code, "text": text })
 }
 
-/// The answer to a request for a key that holds this value, and the value that it writes.
+/// Executes a request on a key whose current value is `held`. Returns the reply, and the value to write, if
+/// any.
 fn perform(held: Option<&Value>, body: &Body) -> (Value, Option<Value>) {
     let (from, creates) = (body.field("from"), body.field("create_if_not_exists") == true);
     let written = |kind, field| (json!({ "type": kind }), Some(body.field(field).clone()));
@@ -63,7 +66,7 @@ fn perform(held: Option<&Value>, body: &Body) -> (Value, Option<Value>) {
     }
 }
 
-/// Takes over what another copy knows of later writes.
+/// Merges the replica `other` into `into`, keeping the later write for each key.
 fn merge(into: &mut Store, other: &Store) {
     for (key, (time, value)) in other {
         let is_later = into.get(key).is_none_or(|(own, mine)| {
@@ -138,7 +141,7 @@ impl Services {
             self.seen.insert(client.clone(), chosen);
             return answer;
         }
-        // Changes happen to the newest state.
+        // Updates always apply to the newest state.
         let (answer, written) = perform(held(newest), body);
         self.newest += 1;
         versions.extend(written.map(|value| (self.newest, value)));
@@ -158,7 +161,7 @@ impl Services {
         let copy = &mut self.copies[asked];
         let (answer, written) = perform(copy.get(&key).map(|(_, value)| value), body);
         if let Some(value) = written {
-            // Later than all that this copy knows of.
+            // The write gets a timestamp later than any that this replica has seen.
             let time = copy.values().map(|(time, _)| time + 1).max().unwrap_or_default();
             copy.insert(key, (time, value));
         }

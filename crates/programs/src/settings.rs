@@ -1,4 +1,4 @@
-//! All that a run is told before it begins.
+//! The settings of a run, which are fixed before it begins.
 
 use std::ffi::OsString;
 
@@ -11,24 +11,24 @@ use crate::workload::{Keys, Request, Workload};
 /// The most nodes of a run.
 pub const NODES_MAX: u16 = 64;
 
-/// The time that messages between nodes take, in microseconds. Clients are as close as can be, since
-/// anomalies would hide behind their latency.
+/// The latency of messages between nodes, in microseconds. Clients have no latency, since it would hide
+/// anomalies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Latency {
-    /// The shortest.
+    /// The minimum latency.
     pub low: u64,
-    /// The longest; of an exponential spread, the mean.
+    /// The maximum latency, or the mean if the distribution is exponential.
     pub high: u64,
-    /// The spread of the times.
+    /// The distribution of the latencies.
     pub spread: Spread,
 }
 
-/// The spread of latencies.
+/// The probability distribution of latencies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Spread {
-    /// All between two ends are as likely.
+    /// A uniform distribution between the minimum and the maximum.
     Even,
-    /// Most are short and few are very long.
+    /// An exponential distribution: most latencies are short and a few are very long.
     Exponential,
 }
 
@@ -47,19 +47,19 @@ pub struct Settings {
     pub keys: Keys,
     /// The consistency model that is asked for; the workload's own otherwise.
     pub model: Option<String>,
-    /// The part of requests that must succeed.
+    /// The fraction of requests that must succeed.
     pub availability: Option<f64>,
     /// The seed of delays, losses, requests and faults.
     pub seed: u64,
     /// The latency between nodes.
     pub latency: Latency,
-    /// The messages between nodes that are lost, in a thousand.
+    /// The number of messages between nodes that are lost, per thousand.
     pub loss_permille: u32,
-    /// The number of clients that ask by themselves.
+    /// The number of clients that send requests automatically.
     pub clients: u16,
-    /// Their requests in a thousand seconds; none where it is zero.
+    /// The number of automatic client requests per 1,000 seconds. Zero turns them off.
     pub rate: u64,
-    /// The time for which they ask, in milliseconds.
+    /// How long the clients send automatic requests, in milliseconds.
     pub duration_ms: u64,
     /// The time that a client waits for an answer, in milliseconds.
     pub patience_ms: u64,
@@ -69,14 +69,14 @@ pub struct Settings {
     pub recovery_ms: u64,
     /// The neighbours that `topology` tells each node.
     pub topology: Topology,
-    /// The events meanwhile.
+    /// The scripted steps, such as faults, that are executed during the run.
     pub steps: Vec<Line>,
     /// True if programs are offered the host's clock.
     pub offers_clock: bool,
-    /// The kinds of fault that were asked for. A run without one of them is no pass.
+    /// The kinds of fault that were requested. A run in which one of them never happens cannot pass.
     pub faults: Vec<Fault>,
-    /// True if Maelstrom's rule counts where it differs from ours: an answer has no further fields, and
-    /// a store need not answer in the end.
+    /// True if Maelstrom's rules apply where they differ from ours: a reply must have no extra fields, and a
+    /// store need not answer the final requests.
     pub is_maelstrom: bool,
 }
 
@@ -132,16 +132,16 @@ impl Settings {
     }
 }
 
-/// The neighbours of each node.
+/// The layout that determines which nodes are neighbours.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Topology {
-    /// Each has up to four neighbours.
+    /// A grid, in which each node has up to four neighbours.
     Grid,
-    /// Each has up to two.
+    /// A line, in which each node has up to two neighbours.
     Line,
     /// All are neighbours of all.
     Total,
-    /// Each has one above it, and up to so many below.
+    /// A tree, in which each node has one parent and up to this many children.
     Tree(usize),
 }
 

@@ -1,5 +1,5 @@
-//! The steps of a run, a line each: the words of scenarios where both have a thing, and `until`, so that none
-//! depends on luck.
+//! The scripted steps of a run, one per line. They use the keywords of scenarios where both have the same
+//! action, plus `until`, so that no step depends on lucky timing.
 
 use serde_json::{Map, Value};
 
@@ -17,7 +17,7 @@ pub const STEPS_MAX: usize = 10_000;
 /// The longest time that a step can name, in milliseconds.
 const SPAN_MS_MAX: u64 = 86_400_000;
 
-/// A node by its name, or by a name that begins with `$` and that a message gives it.
+/// A node's name, or a variable that begins with `$` and is bound to a node by a matching message.
 pub type Place = String;
 
 /// Messages by sender, receiver and kind; `None` stands for any.
@@ -31,30 +31,31 @@ pub struct Selector {
     pub kind: Option<String>,
 }
 
-/// Something that happens.
+/// One scripted action in a run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Step {
     /// Time passes, in milliseconds.
     Run(u64),
-    /// Time passes until so many milliseconds after the start.
+    /// Time passes until this many milliseconds after the start.
     At(u64),
     /// Time passes until such a message is on its way.
     UntilMessage(Selector),
     /// Time passes until a client has its answer.
     UntilReply(String),
-    /// Words for whoever looks.
+    /// A note for whoever watches the run.
     Note(String),
     /// Messages on their way arrive at once.
     Deliver(Selector),
-    /// They are lost.
+    /// The matching in-flight messages are dropped.
     Drop(Selector),
-    /// They are copied.
+    /// The matching in-flight messages are duplicated.
     Duplicate(Selector),
-    /// They arrive so many milliseconds later.
+    /// The matching in-flight messages are delayed by this many milliseconds.
     Delay(Selector, u64),
-    /// Messages from some nodes to others no longer arrive; also the other way round if the last is true.
+    /// Cuts the links from the first set of nodes to the second, and in both directions if the flag is true.
     Cut(Vec<Place>, Vec<Place>, bool),
-    /// They arrive again.
+    /// Restores the links from the first set of nodes to the second, and in both directions if the flag is
+    /// true.
     Heal(Vec<Place>, Vec<Place>, bool),
     /// All cuts are healed.
     HealAll,
@@ -64,19 +65,19 @@ pub enum Step {
     Crash(Vec<Place>),
     /// Crashed nodes are started again.
     Restart(Vec<Place>),
-    /// Nodes stand still.
+    /// Nodes are suspended.
     Pause(Vec<Place>),
     /// Paused nodes go on.
     Resume(Vec<Place>),
     /// The folders of crashed nodes are emptied.
     LoseDisk(Vec<Place>),
-    /// A client asks for something.
+    /// A client sends a request.
     Invoke {
         /// The client.
         client: String,
         /// The request, without its number.
         request: Value,
-        /// The node that is asked; the client's own otherwise.
+        /// The node that receives the request. By default it is the client's own node.
         to: Option<Place>,
     },
 }
@@ -88,13 +89,13 @@ pub struct Line {
     pub number: usize,
     /// Its text.
     pub text: String,
-    /// Its words.
+    /// The steps parsed from the line.
     pub steps: Vec<Step>,
 }
 
 type Parsed<T> = Result<T, TextError>;
 
-/// Reads the steps of a run of so many nodes.
+/// Parses the steps for a run with `nodes` nodes.
 ///
 /// # Errors
 /// The first thing that is wrong: line, column, and what was expected.
@@ -158,7 +159,7 @@ fn step(words: &mut Words<'_>, workload: Workload) -> Parsed<Vec<Step>> {
             }
         }
         "partition" => {
-            // All groups but the last are cut off; whoever is not named is with the last.
+            // All groups but the last are cut off. Nodes that are not named belong to the last group.
             let mut groups = vec![words.nodes()?];
             while words.peek() == Some("|") {
                 words.next += 1;
@@ -301,7 +302,7 @@ impl<'a> Words<'a> {
         }
     }
 
-    /// A node that there is, or a name for one.
+    /// Parses the name of an existing node, or a `$` variable that stands for one.
     fn place(&self, word: &str) -> Parsed<Place> {
         const EXPECTED: &str = "expected a node such as n1, or a name for one such as $leader";
         let number = word.strip_prefix('n').and_then(|number| number.parse::<u16>().ok());
@@ -369,7 +370,7 @@ impl<'a> Words<'a> {
     }
 }
 
-/// The names of so many nodes.
+/// The default names of `count` nodes.
 pub fn node_names(count: u16) -> Vec<crate::message::Name> {
     (0..count.min(NODES_MAX)).map(|number| format!("n{number}").into()).collect()
 }

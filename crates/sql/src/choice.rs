@@ -5,16 +5,18 @@ use stdx::{Phrase, phrase};
 use crate::plan::Route;
 use crate::script::Script;
 
-/// How many kinds of choices a step or a search tries. Each value includes the earlier ones.
+/// How much of a real server's nondeterminism a step or a search explores. Each value includes the earlier
+/// ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Latitude {
-    /// The victim of a deadlock, and the order in which waiters wake.
+    /// Explores which transaction is the victim of a deadlock, and the order in which waiters wake.
     Usual,
-    /// Also plans, purge and the passing of time: all that can happen to someone who types the script.
+    /// Also explores query plans, purging and the passing of time: all that can vary when someone types the
+    /// script by hand.
     Typed,
-    /// Also other orders of PostgreSQL's initial rows in storage.
+    /// Also explores other physical orders of PostgreSQL's initial rows.
     Storage,
-    /// Also statements that run at the same time.
+    /// Also explores statements that run concurrently and interleave.
     Races,
 }
 
@@ -39,7 +41,7 @@ pub(crate) enum Choice {
     /// More time passes than all intervals of the script together.
     Delay,
     Route(Route),
-    /// The statement stops after so many locks, and other statements overtake it.
+    /// The statement pauses after taking this many locks, and other statements overtake it.
     Pause(usize),
 }
 
@@ -93,7 +95,7 @@ impl Choice {
     }
 }
 
-/// The number of other orders in which so many initial rows are tried.
+/// The number of alternative physical orders that are tried for a table with `rows` initial rows.
 pub(crate) fn arrangement_count(rows: usize) -> u8 {
     match rows {
         0 | 1 => 0,
@@ -102,8 +104,8 @@ pub(crate) fn arrangement_count(rows: usize) -> u8 {
     }
 }
 
-/// Reorders rows. The first arrangement is the reverse, which exchanges every pair of rows. With the
-/// rotations, three rows get all their orders.
+/// Reorders rows. Arrangement 0 reverses them, which swaps every pair. The others add rotations, so that all
+/// orders of three rows are covered.
 pub(crate) fn arrange<T>(rows: &mut [T], arrangement: u8) {
     if arrangement < 3 {
         rows.reverse();

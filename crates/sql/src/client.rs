@@ -3,14 +3,15 @@
 use crate::reply::Reply;
 use crate::value::Value;
 
-/// A value, by the statement whose reply has it.
+/// A value that a client takes from an earlier reply, identified by the statement that produced the reply.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Variable {
     /// `:read` or `:name`: a column of the first row.
     Column { statement: usize, column: usize },
     /// `:rows` or `:affected`.
     Count { statement: usize },
-    /// `@name`: the statements and columns that assign it, from the latest. A query without a row leaves it.
+    /// `@name`: the statements and columns that assign it, latest first. A query that returns no row leaves
+    /// it unchanged.
     Stored(Vec<(usize, usize)>),
 }
 
@@ -28,7 +29,8 @@ impl Variable {
         if let Variable::Column { statement, .. } = *self { Some(statement) } else { None }
     }
 
-    /// `None` if the statement has failed, was skipped, or returned no row.
+    /// The variable's value; `None` if its statement has failed, was skipped, or lacks the needed row. An
+    /// unassigned `@name` is NULL.
     pub fn value(&self, replies: &[Option<Reply>]) -> Option<Value> {
         let cell = |statement: usize, column: usize| match replies[statement].as_ref()? {
             Reply::Rows(rows) => Some(rows.first()?[column].clone()),

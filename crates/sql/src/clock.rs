@@ -12,7 +12,7 @@ use crate::script::{Script, Statement};
 use crate::statement::{Action, Scan, Verb};
 use crate::types::Type;
 
-/// The time of the setup.
+/// The time at which the setup statements run.
 pub(crate) const START: DateTime = datetime(2030, 1, 1, 0, 0, 0, 0);
 /// The longest delay in seconds, a hundred years, which keeps the time within the range of dates.
 const DELAY_MAX: i64 = 100 * 365 * 86_400;
@@ -22,13 +22,13 @@ const DELAY_MAX: i64 = 100 * 365 * 86_400;
 pub(crate) struct Timing {
     /// For each statement, whether it needs a time of its own.
     pub ticks: Vec<bool>,
-    /// True if a time loses its microseconds somewhere, so that two statements can get the same one.
+    /// True if the script truncates a time somewhere, so that two statements can get the same timestamp.
     pub is_coarse: bool,
     /// The sum of all intervals, in seconds.
     pub span: i64,
 }
 
-/// The times of a run.
+/// The simulated clock of a run, which assigns times to statements.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Clock {
     elapsed: SignedDuration,
@@ -48,7 +48,8 @@ impl Clock {
         self.has_delayed = true;
     }
 
-    /// Gives a statement the time of an earlier one, or else the next time.
+    /// Assigns a time to a statement: that of the statement `earlier` if given, or else the clock's next
+    /// time.
     pub fn stamp(&mut self, statement: usize, earlier: Option<usize>) {
         let time = earlier.and_then(|it| self.elapsed_at(it)).unwrap_or_else(|| {
             self.elapsed += SignedDuration::from_micros(if self.is_hasty { 1 } else { 1_000_000 });
@@ -67,7 +68,8 @@ impl Clock {
 }
 
 impl Timing {
-    /// `None` if the script reads no clock, or no result depends on a comparison of times.
+    /// Analyses how a script depends on time. `None` if it reads no clock, or no result depends on a
+    /// comparison of times.
     pub fn of(script: &Script) -> Option<Timing> {
         let all = &script.statements;
         let reads = Vec::from_iter(all.iter().map(|it| reads_clock(script, it)));
@@ -138,7 +140,8 @@ fn tests_time(script: &Script, statement: &Statement) -> bool {
         unique.any(|&it| has_time(table, it))
     });
     let by_scan = statement.scan().zip(table).is_some_and(|(Scan { order, verb, .. }, table)| {
-        // MySQL counts only changed rows.
+        // MySQL counts only changed rows, so the reply to an update that sets only times depends on the
+        // clock.
         let sets_only_times = script.database.is_mysql()
             && matches!(verb, Verb::Update(all) if all.iter().all(|it| has_time(table, it.column)));
         sets_only_times || order.iter().any(|key| key.value.any(&is_time))

@@ -15,7 +15,7 @@ pub(crate) struct Collation {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Weights {
     CodePoints,
-    /// MySQL's `_general_ci`: code points of unaccented capitals.
+    /// MySQL's `_general_ci`: characters compare by the code points of their unaccented capitals.
     Capitals,
     /// MySQL's `_0900_ai_ci` and `_unicode_ci`: punctuation, then digits, then unaccented letters.
     Unicode,
@@ -26,13 +26,14 @@ enum Weights {
 /// ASCII's blanks and punctuation, in the order of the Unicode Collation Algorithm.
 const PUNCTUATION: &str = "\t\n\r _-,;:!?.'\"()[]{}@*/\\&#%`^+<=>|~$";
 
-/// The capitals that all of MySQL's modelled Unicode collations take as equal, as `WEIGHT_STRING` shows.
-/// The first of each group stands for it.
+/// Groups of capitals that all of MySQL's modelled Unicode collations treat as equal, as `WEIGHT_STRING`
+/// shows. The first letter of each group represents it.
 const ACCENTS: &str = "AÀÁÂÃÄÅĀĂĄǍẠẢẤẦẨẪẬẮẰẲẴẶ CÇĆĈĊČ DĎ EÈÉÊËĒĔĖĘĚẸẺẼẾỀỂỄỆ GĜĞĠĢ HĤ IÌÍÎÏĨĪĬĮİǏỈỊ JĴ KĶ \
     LĹĻĽ NÑŃŅŇ OÒÓÔÕÖŌŎŐƠǑỌỎỐỒỔỖỘỚỜỞỠỢ RŔŖŘ SŚŜŞŠȘ TŢŤȚ UÙÚÛÜŨŪŬŮŰŲƯǓǕǗǙǛỤỦỨỪỬỮỰ WŴ YÝŶŸỲỴỶỸ ZŹŻŽ \
     ΑΆ ΕΈ ΗΉ ΙΊΪ ΟΌ ΥΎΫ ΩΏ ЕЀЁ ИЍ";
 
-/// The same for `latin1_swedish_ci`, in which three letters follow Z.
+/// The groups of capitals that `latin1_swedish_ci` treats as equal. In that collation, three letters sort
+/// after Z.
 const SWEDISH: &str = "AÀÁÂÃ CÇ DÐ EÈÉÊË IÌÍÎÏ NÑ OÒÓÔÕ UÙÚÛ YÜÝ [Å \\ÄÆ ]Ö";
 
 impl Collation {
@@ -76,7 +77,7 @@ impl Collation {
         }
     }
 
-    /// A text whose code points are in the order of this collation.
+    /// Maps a text to a sort key: comparing keys by code point gives the order of this collation.
     pub(crate) fn sort_key(self, text: &Arc<str>) -> Arc<str> {
         if self == Collation::BINARY {
             return text.clone();
@@ -120,7 +121,7 @@ impl Collation {
     }
 }
 
-/// A letter such as ß, whose capital is several letters, stays as it is.
+/// Converts a character to upper case. A letter such as ß, whose capital is several letters, stays as it is.
 fn capital(character: char) -> char {
     let mut all = character.to_uppercase();
     all.next().filter(|_| all.next().is_none()).unwrap_or(character)

@@ -22,9 +22,9 @@ pub(crate) enum Expression {
     Column(usize),
     /// A column of the row that an upsert could not insert.
     Proposed(usize),
-    /// A value that the client keeps, by its slot.
+    /// A value that the client took from an earlier reply, by its index among the statement's variables.
     Variable(usize),
-    /// The current time, with so many fractional digits of a second.
+    /// The current time, with the given number of fractional digits of a second.
     Now {
         digits: u8,
     },
@@ -41,11 +41,11 @@ pub(crate) enum Operator {
     /// The first operand is compared with each of the others.
     In(Collation),
     Like(Collation),
-    /// With the type of the result.
+    /// An arithmetic operation, with the type of its result.
     Arithmetic(Arithmetic, Type),
     AddSeconds(i64),
     Convert(Type),
-    /// Conditions and results in turn, and then the result for `ELSE`.
+    /// `CASE`. The operands alternate between conditions and results, and end with the result for `ELSE`.
     Case,
     Coalesce,
     /// `GREATEST` or `LEAST`.
@@ -85,7 +85,7 @@ pub(crate) struct Scope<'a> {
     pub variables: &'a [Option<Value>],
     pub row: &'a [Value],
     pub proposed: &'a [Value],
-    /// MySQL's division by zero is an error in a write, and NULL in a query.
+    /// True if the statement writes. In MySQL, division by zero is an error in a write, and NULL in a query.
     pub is_write: bool,
     pub now: DateTime,
 }
@@ -327,7 +327,8 @@ pub(crate) fn arithmetic(
     }
 }
 
-/// MySQL adds four digits. PostgreSQL aims at 16 significant digits, estimated in groups of four.
+/// The number of fractional digits of a quotient. MySQL adds four digits. PostgreSQL aims at 16 significant
+/// digits, estimated in groups of four.
 fn quotient_scale(dividend: Decimal, divisor: Decimal, database: Database) -> u32 {
     if database.is_mysql() {
         return dividend.scale() + 4;
@@ -346,7 +347,7 @@ fn quotient_scale(dividend: Decimal, divisor: Decimal, database: Database) -> u3
     ((16 - weight * 4).max(0) as u32).max(dividend.scale()).max(divisor.scale())
 }
 
-/// Matches by dynamic programming, so that many `%` take no exponential time.
+/// Evaluates `LIKE` by dynamic programming, so that a pattern with many `%` does not take exponential time.
 fn is_like(text: &str, pattern: &str, collation: Collation) -> bool {
     let text: Vec<char> = text.chars().map(|character| collation.weight(character)).collect();
     // Whether the pattern so far matches the text's prefix of each length.

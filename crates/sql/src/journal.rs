@@ -19,7 +19,8 @@ pub(crate) struct Journal {
 }
 
 impl Journal {
-    /// A store calls this before a lock, in a state from which it can resume as after a wait.
+    /// Logs that a row is about to be locked, and pauses the statement if a pause is due. A store must call
+    /// this in a state from which it can resume as after a lock wait.
     pub fn before_lock(&self, row: &Row) -> Result<(), Stop> {
         let mut locked = self.locked.borrow_mut();
         if self.pause == Some(locked.len()) {

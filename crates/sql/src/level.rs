@@ -78,7 +78,7 @@ impl Isolation {
         }
     }
 
-    /// Ignores case, and accepts blanks for hyphens.
+    /// Parses the name of an isolation level, ignoring case and accepting spaces for hyphens.
     pub fn named(name: &str) -> Option<Isolation> {
         let id = name.to_ascii_lowercase().replace(' ', "-");
         Isolation::ALL.into_iter().find(|level| level.id() == id)

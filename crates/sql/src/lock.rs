@@ -16,7 +16,7 @@ pub struct Lock {
     pub mode: LockMode,
     /// The part of the index or table.
     pub extent: Extent,
-    /// The record's key; `None` for the end of the index, or for a lock on the whole.
+    /// The record's key; `None` for the end of the index, or for a lock on a whole page or table.
     pub key: Option<Row>,
     /// The key at which the gap begins; `None` for the start of the index.
     pub previous_key: Option<Row>,
@@ -24,7 +24,8 @@ pub struct Lock {
     pub status: LockStatus,
     /// The key that a waiting insert adds.
     pub(crate) new_key: Option<Row>,
-    /// The leading parts that name a key. The appended primary key is needed only to break ties.
+    /// The number of leading key columns that are displayed. The appended primary key is needed only to break
+    /// ties.
     pub(crate) shown_parts: usize,
 }
 
@@ -144,7 +145,7 @@ impl Lock {
         }
     }
 
-    /// The reason for a wait, which completes "it needs".
+    /// Describes the awaited lock, as a phrase that completes the sentence "it needs …".
     pub(crate) fn need(&self) -> Phrase {
         match self.extent {
             Extent::InsertIntention => {
@@ -177,7 +178,7 @@ impl Lock {
         (text(&self.previous_key).unwrap_or("-∞".into()), text(&self.key).unwrap_or("+∞".into()))
     }
 
-    /// Slashes join a key's parts, because a comma separates the ends of an interval.
+    /// Formats a key with slashes between its parts, because a comma separates the ends of an interval.
     pub(crate) fn key_text(&self, key: &[Value]) -> String {
         Vec::from_iter(key.iter().take(self.shown_parts).map(Value::literal)).join("/")
     }

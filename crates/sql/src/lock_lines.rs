@@ -1,4 +1,4 @@
-//! The locks of each index, placed along its keys.
+//! Lays out the locks of each index along its keys, for drawing.
 
 use std::collections::BTreeMap;
 
@@ -15,15 +15,16 @@ use crate::value::{KeyPart, Row};
 pub struct LockLine {
     /// The table's name.
     pub table: String,
-    /// `None` for PostgreSQL's locks on a table and its rows.
+    /// The index's name; `None` for PostgreSQL's locks on a table and its rows.
     pub index: Option<String>,
-    /// In ascending order. `None` stands for keys that are left out.
+    /// The displayed keys, in ascending order. `None` stands for keys that are left out.
     pub keys: Vec<Option<String>>,
     /// The locks.
     pub spans: Vec<LockSpan>,
 }
 
-/// A lock on a line. The keys have the positions from 1; before and after them lie the ends of the index.
+/// A lock as drawn on a `LockLine`. Keys have positions from 1; the ends of the index lie before and after
+/// them.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct LockSpan {
@@ -44,8 +45,8 @@ pub struct LockSpan {
 }
 
 impl Server {
-    /// A line for each index with locks, those with waiters and gaps first. A line names at most `keys_max`
-    /// keys, and prefers those of waits, then those of gaps, then those of other locks.
+    /// Returns a `LockLine` for each index with locks, those with waiters and gap locks first. Each shows at
+    /// most `keys_max` keys, preferring those of waiting locks, then of gap locks, then of other locks.
     pub fn lock_lines(&self, keys_max: usize) -> Vec<LockLine> {
         let mut groups = BTreeMap::<_, Vec<(usize, Lock)>>::new();
         for (connection, lock) in self.locks() {
@@ -105,7 +106,7 @@ impl Server {
             LockSpan { connection, from, to, extent, mode, is_waiting, description }
         };
         let mut spans = Vec::from_iter(locks.iter().map(span));
-        // Many locks on the keys that are left out are drawn alike.
+        // Locks on keys that are left out often get identical spans, so duplicates are removed.
         let mut seen = Vec::new();
         spans.retain(|it| {
             let look = (it.connection, it.from, it.to, it.extent, it.mode, it.is_waiting);

@@ -15,7 +15,7 @@ use crate::value::{KeyPart, Row};
 /// of four rows.
 const SCAN_ROWS_MIN: usize = 5;
 
-/// A way to the rows that a planner may take instead of the usual one.
+/// An access path that a planner may choose instead of the usual one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Route {
     Index(usize),
@@ -29,9 +29,10 @@ pub(crate) enum Route {
 /// The way in which a statement finds its rows.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Plan {
-    /// `None` for a scan of the table.
+    /// The index that is scanned; `None` for a scan of the table.
     pub index: Option<usize>,
-    /// Empty if the condition cannot be true.
+    /// The alternative sets of column ranges that the condition allows. Empty if the condition cannot be
+    /// true.
     pub regions: Vec<Region>,
     /// The parts of the index, in the order of the scan.
     pub ranges: Vec<Range>,
@@ -45,11 +46,11 @@ pub(crate) struct Plan {
     pub is_bitmap: bool,
 }
 
-/// The merit of an index for a condition. The derived order prefers the better index.
+/// How well an index suits a condition. In the derived order, the better index is greater.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Merit {
     is_unique_lookup: bool,
-    /// Of the clustered index or the primary key, among unique lookups.
+    /// True for a unique lookup in the clustered index or the primary key.
     is_primary_lookup: bool,
     equal_columns: usize,
     bounded_columns: usize,
@@ -100,7 +101,7 @@ impl Plan {
         })
     }
 
-    /// The routes that a planner may prefer to the usual one. `rows` gives the table's present rows.
+    /// The access paths that a planner may prefer to the usual one. `rows` gives the table's current rows.
     pub fn other_routes(
         table: &Table,
         scan: &Scan,
@@ -232,7 +233,7 @@ impl<'a> Planner<'a> {
         if index.is_unique { &index.columns[..index.declared] } else { &index.columns }
     }
 
-    /// `None` if the condition does not narrow a scan of the index.
+    /// Rates an index for the condition; `None` if the condition does not narrow a scan of the index.
     fn merit(&self, index: &Index) -> Option<Merit> {
         let columns = &index.columns[..index.declared];
         let leading = |test: &dyn Fn(&Range) -> bool| {

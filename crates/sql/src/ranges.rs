@@ -12,7 +12,7 @@ use crate::schema::Table;
 use crate::types::Type;
 use crate::value::{KeyPart, Value};
 
-/// A place between keys: just before or just after all keys that begin with `prefix`.
+/// A boundary between keys: just before or just after all keys that begin with `prefix`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Edge {
     pub prefix: Vec<KeyPart>,
@@ -97,7 +97,7 @@ pub(crate) type Region = BTreeMap<usize, Range>;
 pub(crate) struct Analysis<'a> {
     pub table: &'a Table,
     pub scope: Scope<'a>,
-    /// The columns that get a range. The others would only multiply the regions.
+    /// The columns for which ranges are computed. Including others would only multiply the number of regions.
     pub columns: Vec<usize>,
 }
 
@@ -269,7 +269,7 @@ fn overlap(region: &Region, other: &Region) -> Option<Region> {
 
 /// The disjoint parts of an index on `columns` that hold the regions, in ascending order.
 pub(crate) fn key_ranges(regions: &[Region], columns: &[usize]) -> Vec<Range> {
-    // As in MySQL, a bound takes in further columns for as long as it is inclusive.
+    // As in MySQL, a bound extends to the next index column only while it is inclusive.
     let edge = |region: &Region, is_high: bool| {
         let mut edge = Edge { prefix: Vec::new(), is_after: is_high };
         for range in columns.iter().map_while(|column| region.get(column)) {

@@ -7,9 +7,9 @@ use stdx::{Phrase, phrase};
 /// A place in a script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct Position {
-    /// From one.
+    /// The line number, starting at 1.
     pub line: u32,
-    /// From one, in characters.
+    /// The column in characters, starting at 1.
     pub column: u32,
 }
 
@@ -39,7 +39,7 @@ impl Refusal {
         self.position.column
     }
 
-    /// The fault, and what was expected.
+    /// What is wrong, and what was expected.
     pub fn message(&self) -> &Phrase {
         &self.message
     }

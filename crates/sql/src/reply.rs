@@ -35,7 +35,7 @@ impl Reply {
     }
 }
 
-/// Links hash this text, so it must not change.
+/// Shared links contain a hash of this text, so it must not change.
 impl fmt::Display for Reply {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -32,7 +32,7 @@ pub struct Step {
     pub statement: usize,
     /// The position in [`Script::connections`].
     pub connection: usize,
-    /// The position of this run among the results of [`Run::step`].
+    /// The index of the chosen outcome among the results of [`Run::step`].
     pub choice: usize,
     pub(crate) moves: Vec<Move>,
 }
@@ -65,10 +65,10 @@ impl Run {
         self.script().steps().filter(|&(_, own)| own == connection).nth(taken).map(|step| step.0)
     }
 
-    /// The runs after a connection's next step, from the likeliest; none if it has no step left.
-    /// Beyond [`crate::limits::STEP_OUTCOMES_MAX`] runs, the list ends with one more.
+    /// The possible runs after a connection's next step, likeliest first; none if it has no step left. If
+    /// there are more than [`crate::limits::STEP_OUTCOMES_MAX`], the list is cut off at one more than that.
     ///
-    /// Links store a position in this list. So a wider latitude only appends to it.
+    /// Shared links store an index into this list, so a wider latitude only appends to it.
     pub fn step(&self, connection: usize, latitude: Latitude) -> Result<Vec<Run>, Refusal> {
         let Some(statement) = self.next_statement(connection) else { return Ok(Vec::new()) };
         let has_step = |&other: &usize| {
@@ -104,8 +104,9 @@ impl Run {
         clauses.into_iter().reduce(|first, next| phrase!("{0}, and {1}", first, next))
     }
 
-    /// Of two runs with one result, the lesser is the clearer example: it needs fewer choices, and types
-    /// fewer statements into a connection that still waits.
+    /// A measure of complexity, for choosing among runs with the same result. The lower is the clearer
+    /// example: it needs fewer server choices, and sends fewer statements to a connection that is still
+    /// waiting.
     pub(crate) fn intricacy(&self) -> (usize, usize) {
         (self.choices().count(), self.queued_steps())
     }
@@ -130,7 +131,7 @@ impl Run {
     }
 }
 
-/// The runs of one order of steps. They differ in the server's choices.
+/// All runs that one order of the steps can produce. They differ in the server's choices.
 #[derive(Clone, Debug)]
 pub struct Outcomes {
     runs: Vec<Run>,
@@ -139,7 +140,7 @@ pub struct Outcomes {
 }
 
 impl Outcomes {
-    /// The outcomes after a run's further steps, which are given by their connections.
+    /// The outcomes of continuing a run with further steps, each given by its connection.
     pub fn of(
         run: Run,
         order: impl IntoIterator<Item = usize>,

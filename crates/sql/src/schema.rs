@@ -10,10 +10,11 @@ use crate::value::{Key, KeyPart, Row, Value};
 #[derive(Clone, Debug)]
 pub(crate) struct Table {
     pub name: String,
-    /// The schema or database, from the first name of the table that has one.
+    /// The schema or database of the table, taken from the first qualified name that refers to it.
     pub schema: OnceLock<String>,
     pub columns: Vec<Column>,
-    /// In the order in which the server maintains them. InnoDB's first index is the clustered one.
+    /// The indexes, in the order in which the server maintains them. InnoDB's first index is the clustered
+    /// one.
     pub indexes: Vec<Index>,
     pub checks: Vec<Expression>,
 }

@@ -11,7 +11,8 @@ use crate::schema::Table;
 use crate::statement::{Action, Assignment, Command, Data, Scan, Verb};
 use crate::wording::names;
 
-/// The rules by which a text runs. A stored run keeps its edition, so that it replays as it was recorded.
+/// The version of the rules by which a script runs. A stored run keeps its edition, so that it replays as it
+/// was recorded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Edition {
     /// Only `BEGIN` begins a transaction, no time passes, and statements are planned as they are written.
@@ -28,7 +29,7 @@ pub struct Script {
     pub(crate) setup: Vec<Statement>,
     pub(crate) statements: Vec<Statement>,
     pub(crate) connections: Vec<String>,
-    /// `None` if no time passes.
+    /// How the script depends on time; `None` if no time passes in it.
     pub(crate) timing: Option<Timing>,
     pub(crate) edition: Edition,
 }
@@ -48,11 +49,13 @@ pub struct Statement {
     pub(crate) time_slots: Vec<usize>,
     /// True for `SELECT … INTO`.
     pub(crate) stores_row: bool,
-    /// False if the statement goes with its connection's next one, as `BEGIN` usually does.
+    /// True if the statement is a step of its own. False if it is sent along with its connection's next
+    /// statement, as `BEGIN` usually is.
     pub(crate) is_step: bool,
     /// True if no `BEGIN` precedes the statement, but a `COMMIT` or `ROLLBACK` follows it.
     pub(crate) implies_begin: bool,
-    /// The first statement that looks for rows in the same way.
+    /// The index of the first statement that searches for rows in the same way as this one, and so shares its
+    /// plan.
     pub(crate) search: usize,
     /// The columns that the statement overwrites with a constant, whatever their value.
     pub(crate) blind: Vec<usize>,
@@ -85,7 +88,7 @@ impl Script {
         self.statements.iter().filter(move |it| it.connection == connection)
     }
 
-    /// The modelled server, and the way in which the text was read, in whole sentences.
+    /// Describes, in whole sentences, which server is modelled and how the text was interpreted.
     pub fn reading(&self) -> Phrase {
         let share = |connection| {
             let count = self.statements_of(connection).count();
@@ -134,8 +137,8 @@ impl Script {
         &self.statements
     }
 
-    /// The statement and the connection of each step, in the written order. `BEGIN` and `SET` take no step
-    /// where their time cannot matter to another connection.
+    /// The statement and the connection of each step, in the written order. `BEGIN` and `SET` are not steps
+    /// of their own where their timing cannot matter to another connection.
     pub fn steps(&self) -> impl Iterator<Item = (usize, usize)> {
         let steps = self.statements.iter().enumerate().filter(|(_, it)| it.is_step);
         steps.map(|(number, statement)| (number, statement.connection))

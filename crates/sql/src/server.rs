@@ -32,18 +32,19 @@ use crate::value::{Row, Value, sort_rows};
 #[derive(Clone, Debug)]
 pub struct Server {
     script: Arc<Script>,
-    /// The default of each connection.
+    /// The default isolation level of each connection.
     isolation: Isolation,
     state: State,
     has_waited: Vec<bool>,
     chosen: Chosen,
 }
 
-/// The choices so far. Servers that differ only in these behave alike from now on, and count as equal.
+/// The nondeterministic choices made so far. Servers that differ only in these behave alike from now on, and
+/// count as equal.
 #[derive(Clone, Debug, Default)]
 struct Chosen {
     routes: BTreeMap<usize, Route>,
-    /// Tables, and the orders of their initial rows.
+    /// The tables whose initial rows were reordered, each with the number of its arrangement.
     arrangements: Vec<(usize, u8)>,
     /// The number of locks after which the statement of the next move pauses.
     pause: Option<usize>,
@@ -57,12 +58,12 @@ struct State {
     queued: Vec<usize>,
     /// The statements that have started and not finished, in the order of their latest waits.
     waiting: Vec<usize>,
-    /// The statements that others are overtaking.
+    /// The statements that have paused so that others can overtake them.
     paused: Vec<usize>,
     replies: Vec<Option<Reply>>,
     /// The transaction in which each statement has run.
     owners: Vec<Option<TransactionId>>,
-    /// The unusual routes of the statements that have not finished.
+    /// The access paths of the unfinished statements that do not use their usual plan.
     routes: BTreeMap<usize, Route>,
     /// The updates and upserts that have found a row, and left it as it was.
     matched: BTreeSet<usize>,
@@ -180,12 +181,14 @@ impl Server {
         running.any(|&it| self.connection_of(it) == connection)
     }
 
-    /// A hash of all that decides the later replies and the verdict. It ignores who has had to wait.
+    /// A hash of everything that determines later replies and the verdict. It ignores which statements have
+    /// had to wait.
     pub(crate) fn outlook(&self) -> u64 {
         stdx::stable_hash::hash_of(&self.state)
     }
 
-    /// The waiters that can go on; or else the possible victims of a deadlock.
+    /// The moves that resume waiters which can go on, or else those that abort the possible victims of a
+    /// deadlock.
     fn unsettled(&self) -> Vec<Move> {
         let waiting = self.state.waiting.iter().copied();
         let woken = waiting.filter(|&it| self.blockers(self.connection_of(it)).is_empty());
@@ -200,7 +203,7 @@ impl Server {
         cycle.into_iter().map(Move::Abort).collect()
     }
 
-    /// The waiting statements that wait for themselves through others.
+    /// The waiting statements that are part of a cycle of waits.
     pub fn deadlock(&self) -> Vec<usize> {
         let is_in_cycle = |statement: &usize| {
             let start = self.connection_of(*statement);
@@ -247,7 +250,7 @@ impl Server {
         Ok(journal.locked.into_inner())
     }
 
-    /// Makes a move that has succeeded in the same state before.
+    /// Replays a move that has already succeeded in the same state.
     pub(crate) fn repeat(&mut self, made: Move) {
         self.apply(made).expect("the server is deterministic");
     }

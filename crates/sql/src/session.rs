@@ -73,7 +73,8 @@ impl Session {
         }
     }
 
-    /// `id` is the id for a transaction that this statement begins.
+    /// Executes a statement that controls the transaction or the session. If it begins a transaction, that
+    /// gets the id `id`.
     pub fn control(
         &mut self,
         store: &mut dyn Store,
@@ -131,8 +132,8 @@ impl Session {
         Ok(())
     }
 
-    /// Starts or continues a statement that reads or writes rows. Of the request's transaction, only the id
-    /// counts, for a transaction that this statement begins.
+    /// Starts or continues a statement that reads or writes rows. Only the id of `request.transaction` is
+    /// used, in case this statement begins a transaction.
     pub fn execute(&mut self, store: &mut dyn Store, request: Request<'_>) -> Result<Reply, Stop> {
         let Request { data, scope, transaction: Transaction { id, .. }, .. } = request;
         let is_mysql = self.database.is_mysql();
@@ -146,7 +147,7 @@ impl Session {
         let writes = data.locking().is_some_and(|it| it.mode == Mode::Exclusive || !is_mysql);
         let transaction = match self.transaction {
             Some(transaction) => transaction,
-            // MySQL refuses before it begins, so `SET TRANSACTION` stays in force.
+            // MySQL rejects the write before it begins a transaction, so `SET TRANSACTION` stays in force.
             None if writes && self.next.is_read_only == Some(true) => {
                 return Err(Failure::ReadOnly.into());
             }

@@ -24,7 +24,7 @@ pub(crate) enum Command {
 /// A statement about the transaction or the session.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Control {
-    /// `takes_snapshot` is MySQL's `WITH CONSISTENT SNAPSHOT`.
+    /// Begins a transaction. `takes_snapshot` is true for MySQL's `WITH CONSISTENT SNAPSHOT`.
     Begin {
         modes: Modes,
         takes_snapshot: bool,
@@ -77,7 +77,7 @@ pub(crate) struct Scan {
     pub order: Vec<SortKey>,
     pub offset: usize,
     pub limit: Option<usize>,
-    /// The indexes that MySQL's hints leave.
+    /// The indexes that MySQL's index hints allow the statement to use.
     pub hinted: Option<Vec<usize>>,
 }
 
@@ -110,7 +110,7 @@ impl Mode {
     }
 }
 
-/// The response to a row that another transaction has locked.
+/// What a statement does when it meets a row that another transaction has locked.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Contention {
     Wait,
@@ -147,12 +147,12 @@ pub(crate) struct Insert {
     pub upsert: Option<Upsert>,
 }
 
-/// The response to a duplicate key.
+/// What an `INSERT` does when it meets a duplicate key.
 #[derive(Clone, Debug)]
 pub(crate) struct Upsert {
     /// The unique indexes whose duplicates it handles.
     pub indexes: Vec<usize>,
-    /// `None` for `DO NOTHING` and `INSERT IGNORE`.
+    /// The assignments to the existing row; `None` for `DO NOTHING` and `INSERT IGNORE`.
     pub assignments: Option<Vec<Assignment>>,
     pub filter: Option<Expression>,
 }
@@ -160,7 +160,8 @@ pub(crate) struct Upsert {
 #[derive(Clone, Debug)]
 pub(crate) struct Output {
     pub columns: Vec<Expression>,
-    /// If there are any, `columns` refer to their values.
+    /// The query's aggregates. If there are any, `columns` refer to their values instead of the table's
+    /// columns.
     pub aggregates: Vec<Aggregate>,
 }
 

@@ -92,7 +92,7 @@ pub(crate) struct Request<'a> {
     pub data: &'a Data,
     pub scope: Scope<'a>,
     pub journal: &'a Journal,
-    /// `None` for the usual route.
+    /// The access path that the server has chosen; `None` for the usual one.
     pub route: Option<Route>,
 }
 
@@ -186,7 +186,7 @@ pub(crate) trait Store: StoreValue {
         false
     }
 
-    /// Removes those keys.
+    /// Purges a table's deleted keys that no snapshot needs.
     fn purge_table(&mut self, _table: usize) {}
 
     /// Reorders the initial rows of a table, if the database keeps them in no particular order.
@@ -197,7 +197,8 @@ pub(crate) trait Store: StoreValue {
 
     fn committed(&self) -> Transactions;
 
-    /// An insert takes its value from here, if there is one. So a replay can repeat a run's values.
+    /// The generated column values. An insert takes its value from here if there is one, so that a replay can
+    /// repeat a run's values.
     fn generated(&self) -> &Generated;
 
     fn generated_mut(&mut self) -> &mut Generated;

@@ -28,7 +28,7 @@ pub struct Transcript {
 pub struct Entry {
     /// A clause whose subject is the connection, such as "waits for T2; inserts 1 row after step 4".
     pub result: Phrase,
-    /// Bad for an error, and a warning for a wait.
+    /// The severity of the result: `Bad` for an error, and `Warning` for a wait.
     pub mood: Mood,
 }
 
@@ -44,7 +44,7 @@ struct Record {
 }
 
 impl Run {
-    /// Words the steps so far.
+    /// Describes the steps so far in words.
     pub fn transcript(&self) -> Transcript {
         let mut records = vec![Record::default(); self.script().statements.len()];
         let (mut server, mut deadlock, mut clauses) =

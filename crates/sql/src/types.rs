@@ -17,19 +17,19 @@ pub(crate) enum Type {
         bits: u8,
         is_unsigned: bool,
     },
-    /// `size` is the precision and the scale.
+    /// An exact decimal number. `size` is the precision and the scale.
     Decimal {
         size: Option<(u32, u32)>,
         is_unsigned: bool,
     },
-    /// `is_fixed` is true for `CHAR`.
+    /// A character string. `is_fixed` is true for `CHAR`.
     Text {
         length: Option<usize>,
         is_fixed: bool,
         collation: Collation,
     },
     Date,
-    /// `digits` is the number of fractional digits of a second.
+    /// A date with a time of day. `digits` is the number of fractional digits of a second.
     Timestamp {
         digits: u8,
     },

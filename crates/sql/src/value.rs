@@ -18,7 +18,7 @@ pub type Row = Arc<[Value]>;
 pub enum Value {
     /// NULL.
     Null,
-    /// Only in PostgreSQL. MySQL's booleans are the numbers 0 and 1.
+    /// A boolean, which only PostgreSQL has. MySQL's booleans are the numbers 0 and 1.
     Boolean(bool),
     /// An integer or a decimal.
     Number(Number),
@@ -58,7 +58,7 @@ impl Time {
         Some(Time { at: text.parse().ok()?, is_date: text.len() == 10 })
     }
 
-    /// A timestamp with so many fractional digits of a second.
+    /// A timestamp that is truncated to `digits` fractional digits of a second.
     pub(crate) fn truncated(at: DateTime, digits: u8) -> Time {
         let excess = at.subsec_nanosecond() % 10_i32.pow(9 - u32::from(digits));
         Time { at: at.saturating_sub(SignedDuration::from_nanos(excess.into())), is_date: false }

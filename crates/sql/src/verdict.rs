@@ -9,7 +9,7 @@ use crate::serial::Serial;
 use crate::statement::{Command, Control};
 use crate::wording::names;
 
-/// How a result should strike the reader.
+/// The severity with which a result is presented.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Mood {
@@ -49,7 +49,7 @@ pub struct Verdict {
     pub anomaly: Option<Anomaly>,
     /// The most notable fact, in a few words.
     pub label: Phrase,
-    /// The mood of the label.
+    /// The severity with which the label is presented.
     pub mood: Mood,
     /// The anomaly, the comparison with the serial orders, and the server's choices, in whole sentences.
     pub sentence: Phrase,
@@ -91,7 +91,7 @@ impl Run {
             Serial::Undecided => (phrase!("undecided"), Mood::Neutral),
             Serial::Order(order) => self.ending(order),
         };
-        // Transactions without work pass any check.
+        // A run that changed or locked no row passes trivially, so it is shown as neutral rather than good.
         let mood = if mood == Mood::Good && !facts.has_work { Mood::Neutral } else { mood };
         let sentence = match &facts.serial {
             Serial::Order(order) if order.is_empty() => phrase!("No transaction has committed."),

@@ -32,7 +32,7 @@ pub fn row_text(row: &[Value]) -> String {
 fn rows(rows: &[Row]) -> Phrase {
     let list = |rows: &[Row]| Vec::from_iter(rows.iter().map(|row| row_text(row))).join(", ");
     let listed = match rows {
-        // A new row is usually the last.
+        // A shortened list keeps the last row, because a newly inserted row is usually last.
         [.., last] if rows.len() > ROWS_LISTED_MAX => {
             format!("{}, …, {}", list(&rows[..ROWS_LISTED_MAX - 1]), row_text(last))
         }

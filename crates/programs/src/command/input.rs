@@ -31,7 +31,7 @@ impl Text {
         let text = Text { name, kind, content: String::new() };
         match input.log(RECORDING_BYTES_MAX, what) {
             Ok(content) => Ok(Text { content, ..text }),
-            // A text of any kind may still be a log, once its encoding is given.
+            // A file that fails to decode may still be a log, which can be read once its encoding is given.
             Err(error) => {
                 Err(text.wrong_kind(what).filter(|_| kind == Kind::Module).unwrap_or(error))
             }
@@ -51,7 +51,7 @@ impl Text {
         is_other.then(|| format!("{}: {}", self.name, self.kind.refusal(expected)).into())
     }
 
-    /// Places an error in this file.
+    /// Turns a parse error into a diagnostic with its line and column in this file.
     pub(crate) fn locate(&self, TextError { line, column, message }: &TextError) -> Diagnostic {
         let Some(line) = *line else { return format!("{}: {message}", self.name).into() };
         Diagnostic::new(message).at(

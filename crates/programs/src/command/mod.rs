@@ -16,24 +16,24 @@ pub use self::trace::{TraceArguments, recorded_conclusion};
 use crate::outputs::RunFiles;
 use crate::settings::Settings;
 
-/// Whoever watches a run while it goes on, and says what happens in it.
+/// The connection to a user who watches and controls a live run.
 #[cfg(unix)]
 pub struct Audience<'a> {
-    /// The wishes of the audience.
+    /// The control commands that the user sends.
     pub orders: &'a std::sync::mpsc::Receiver<crate::host::Asked>,
-    /// Is told each line of the recording as it happens.
+    /// Called with each line of the recording as it is produced.
     pub show: &'a mut dyn FnMut(String),
 }
 
-/// Whoever runs a command.
+/// The callbacks through which a command prints its output and learns that it should stop.
 pub struct Console<'a> {
     /// Prints a line.
     pub say: &'a mut dyn FnMut(&str),
-    /// Is told how far it is, many times a second.
+    /// Called with a progress message, many times a second.
     pub progress: &'a mut dyn FnMut(&str),
-    /// True once it shall end.
+    /// Returns true once the command should stop.
     pub is_stopped: &'a dyn Fn() -> bool,
-    /// Whoever watches, where the run is one that is watched.
+    /// The connection to the user who controls the run, if it is a live run.
     #[cfg(unix)]
     pub audience: Option<Audience<'a>>,
 }
@@ -42,7 +42,7 @@ pub struct Console<'a> {
 pub struct Plan {
     pub(crate) arguments: NodesArguments,
     pub(crate) settings: Settings,
-    /// What the result says about arguments that have no effect.
+    /// Notes for the result about command-line arguments that have no effect.
     pub(crate) notes: Vec<String>,
     pub(crate) files: RunFiles,
     pub(crate) test: Option<TestArguments>,

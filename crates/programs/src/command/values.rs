@@ -10,7 +10,8 @@ pub(super) fn workload(name: &str) -> Result<Workload, String> {
         .ok_or_else(|| format!("expected one of: {}", names.collect::<Vec<_>>().join(", ")))
 }
 
-/// A number, or that of the names in a list such as n1,n2, as Maelstrom's `--nodes` has it.
+/// Parses a node count: either a number or, as in Maelstrom's `--nodes`, a list of names such as `n1,n2`,
+/// which are counted.
 pub(super) fn node_count(text: &str) -> Result<u16, String> {
     let is_name =
         |name: &str| name.strip_prefix('n').is_some_and(|rest| rest.parse::<u16>().is_ok());
@@ -42,7 +43,7 @@ pub(super) fn unused(option: &str, workload: Workload) -> String {
     format!("--{option} has no effect on {}.", workload.name())
 }
 
-/// A number of seconds as milliseconds.
+/// Converts the value of an option from seconds to milliseconds.
 pub(super) fn span(option: &str, seconds: f64) -> Result<u64, String> {
     const SECONDS_MAX: f64 = 86_400.0;
     match (0.0..=SECONDS_MAX).contains(&seconds) {
@@ -68,7 +69,7 @@ pub(super) fn latency(text: &str, spread: Option<&str>) -> Result<Latency, Strin
     }
     match spread {
         None | Some("constant") => Ok(Latency { low, high, spread: Spread::Even }),
-        // As many are shorter than the mean as are longer.
+        // A single value is the mean, so latencies range from zero to twice that value.
         Some("uniform") if low == high => {
             Ok(Latency { low: 0, high: 2 * high, spread: Spread::Even })
         }
@@ -80,7 +81,7 @@ pub(super) fn latency(text: &str, spread: Option<&str>) -> Result<Latency, Strin
     }
 }
 
-/// The number of clients of so many nodes.
+/// Parses `--concurrency` into a number of clients. A value such as `2n` means two clients per node.
 pub(super) fn clients(text: &str, nodes: u16) -> Result<u16, String> {
     const CLIENTS_MAX: u16 = 1000;
     let (count, each) = text.strip_suffix('n').map_or((text, 1), |count| (count, nodes));

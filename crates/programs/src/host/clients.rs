@@ -1,4 +1,4 @@
-//! The clients: what they ask, and what they are told.
+//! The simulated clients: their requests, and the replies that they receive.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,16 +20,16 @@ pub(super) struct Clients {
     sessions: BTreeMap<Name, u32>,
     /// The number of each client's last request.
     last_ids: BTreeMap<Name, u64>,
-    /// The operations that were open while the host disturbed a node or a message.
+    /// The operations that were pending when a fault affected a node or a message.
     disturbed: BTreeSet<usize>,
     last_moment: u64,
 }
 
 /// An answer that is not what the protocol asks for.
 pub(super) enum Wrong {
-    /// The client cannot use it, and waits on.
+    /// The client cannot use the reply, and keeps waiting.
     Useless(String),
-    /// The client has given up.
+    /// The reply came after the client had timed out.
     Late(String),
     /// It breaks the protocol.
     Broken(Sentence),
@@ -55,14 +55,14 @@ impl Clients {
         }
     }
 
-    /// A moment of its own for a call or a return: two at the same time would look concurrent.
+    /// Returns a unique timestamp for a call or a return: two with the same time would look concurrent.
     fn moment(&mut self, now: u64) -> u64 {
         self.last_moment = now.max(self.last_moment + 1);
         self.last_moment
     }
 
-    /// A request, as a message, and the place of its operation. Each client's ids begin at 1: some
-    /// libraries take 0 for none.
+    /// Registers a request, and returns the index of its operation and the message to send. Each client's ids
+    /// begin at 1, because some libraries treat 0 as a missing id.
     pub(super) fn ask(
         &mut self,
         client: &Name,
@@ -105,12 +105,12 @@ impl Clients {
         self.open.values().any(|open| *open == operation)
     }
 
-    /// True if nobody waits.
+    /// True if no client is waiting for a reply.
     pub(super) fn is_idle(&self) -> bool {
         self.open.is_empty()
     }
 
-    /// Takes an answer: the place of its operation, if the client waited for it.
+    /// Handles a reply. Returns the index of its operation if the client was waiting for it.
     pub(super) fn answer(&mut self, message: &Message, now: u64) -> Result<Option<usize>, Wrong> {
         let (client, body) = (&message.dest, &message.body);
         let kind = body.kind();
@@ -176,7 +176,7 @@ impl Clients {
         Ok(Some(place))
     }
 
-    /// Frees a client for another request.
+    /// Abandons all pending requests of a client, so that it can send another.
     pub(super) fn give_up_all(&mut self, client: &Name) {
         for operation in self.open_of(client).collect::<Vec<_>>() {
             self.disturbed.insert(operation);
@@ -189,7 +189,8 @@ impl Clients {
         self.disturbed.extend(self.open.values());
     }
 
-    /// The operations of the workload. An echo must be answered, unless a fault was in its way.
+    /// Returns the workload's operations for checking. An echo must be answered, unless a fault interfered
+    /// with it.
     pub(super) fn judged(&self) -> Vec<Operation> {
         let is_excused = |place: &usize, one: &Operation| {
             self.workload == Workload::Echo

@@ -1,4 +1,4 @@
-//! The way of a message, from its sender to a program, a service or a client.
+//! The delivery of a message from its sender to a program, a service or a client.
 
 use super::clients::Wrong;
 use super::network::{FLIGHTS_MAX, HELD};
@@ -9,7 +9,7 @@ use crate::sentence::{Sentence, sentence};
 use crate::settings::Settings;
 use crate::trace::{Event, Kind};
 
-/// Behaviour that breaks no rule, but is often a mistake. Each is told once for a node.
+/// Behaviour that breaks no rule, but is often a mistake. Each kind is reported once per node.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Oddity {
     OtherName,
@@ -25,7 +25,7 @@ impl Host<'_> {
         let Message { src, dest, body } = &message;
         self.messages += 1;
         let number = self.network.number();
-        // Latency here would hide anomalies.
+        // Messages to and from clients get no latency, because it would hide anomalies.
         let is_near = is_client(&by) || is_client(dest);
         self.between += u64::from(!is_near);
         let Settings { seed, latency, loss_permille, .. } = *self.settings;
@@ -95,8 +95,8 @@ impl Host<'_> {
         }
     }
 
-    /// Tells a node a message, or keeps it until the node can take it. While it starts it hears of other
-    /// nodes and of services, but clients wait.
+    /// Passes a message to a node, or queues it until the node is ready. An initialising node receives
+    /// messages from other nodes and from services, but client requests are queued.
     fn hand_over(&mut self, node: usize, number: u64, message: Message) -> Result<(), Stop> {
         let is_operator = || message.src == operator(node);
         let it = &mut self.nodes[node];
@@ -160,7 +160,8 @@ impl Host<'_> {
         self.refuse_as_maelstrom(node, refused)
     }
 
-    /// Reports a message that only Maelstrom refuses: as a mistake where its rules count, else as an oddity.
+    /// Reports a message that only Maelstrom rejects: as an error if Maelstrom's rules apply, else as a
+    /// warning.
     pub(super) fn refuse_as_maelstrom(
         &mut self,
         node: usize,
@@ -177,7 +178,7 @@ impl Host<'_> {
         Ok(())
     }
 
-    /// Lets a client stop waiting.
+    /// Times out an operation, so that its client stops waiting for the reply.
     pub(super) fn give_up(&mut self, operation: usize) {
         if !self.clients.give_up(operation) {
             return;
@@ -188,7 +189,8 @@ impl Host<'_> {
         self.record(Event { node, of, why, ..self.event(Kind::Return) });
         let node = self.nodes.iter().position(|it| it.name == asked.node && it.state == State::Up);
         let Some(node) = node else { return };
-        // A program that takes the host's clock has flushed, or its turn would not have ended.
+        // A program on the host's clock must have flushed its output to end its turn, so it gets no hint
+        // about flushing.
         let open = self.nodes[node].process.as_ref().and_then(|process| process.open_line());
         let hint = match (open, &self.clock) {
             (Some(line), _) => {
@@ -201,7 +203,8 @@ impl Host<'_> {
         self.remark(node, Oddity::NoAnswer, &what);
     }
 
-    /// Tells of an oddity, with the node's last lines.
+    /// Records a warning about a node, with the node's last log lines, unless it already got one of this
+    /// kind.
     pub(super) fn remark(&mut self, node: usize, oddity: Oddity, what: &str) {
         let it = &mut self.nodes[node];
         if it.oddities.contains(&oddity) {
@@ -214,7 +217,8 @@ impl Host<'_> {
         self.record(Event { node, text: Some(text), ..self.event(Kind::Remark) });
     }
 
-    /// Hands a program a message. Where time is the host's, it has its turn at once.
+    /// Writes a message to a node's program. On the host's simulated clock, also waits until the program has
+    /// handled it.
     pub(super) fn tell(
         &mut self,
         node: usize,
@@ -236,7 +240,7 @@ impl Host<'_> {
         if time.is_some() { self.take_turn(node) } else { Ok(()) }
     }
 
-    /// Tells a node what waited for it.
+    /// Passes on the messages that were queued while a node could not receive them.
     pub(super) fn tell_waiting(&mut self, node: usize) -> Result<(), Stop> {
         let waiting = std::mem::take(&mut self.nodes[node].waiting);
         waiting.into_iter().try_for_each(|(number, message)| self.hand_over(node, number, message))

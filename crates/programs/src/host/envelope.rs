@@ -65,7 +65,7 @@ impl Host<'_> {
         let (field, value) = fields.into_iter().find(|(name, value)| match *name {
             "src" | "dest" | "body" => false,
             "id" => value.get().parse::<i128>().is_err(),
-            // The host adds it, and a program may reuse the envelope that it received.
+            // The host adds `time` to envelopes, and a program may reuse the envelope that it received.
             "time" => !matches!(self.clock, Clock::Host(_)),
             _ => true,
         })?;

@@ -1,4 +1,5 @@
-//! The end of a run: all is healed, the nodes have a quiet period, and their last answers are judged.
+//! The end of a run: all faults are healed, the nodes get a quiet period, and their final replies are
+//! checked.
 
 use std::collections::VecDeque;
 
@@ -14,7 +15,7 @@ use crate::steps::Step;
 use crate::trace::{Event, Kind, NOTE};
 use crate::workload::{Ends, Judgement, Operation, Outcome, Workload, available};
 
-/// A last request without an answer is sent again after so many microseconds.
+/// The delay in microseconds before an unanswered final request is retried.
 const AGAIN_AFTER: u64 = 500_000;
 
 /// The requests that each node is still to get.
@@ -23,12 +24,12 @@ type Queues = Vec<VecDeque<Value>>;
 /// A node that has not answered one of its last requests.
 struct Silence {
     sentence: Sentence,
-    /// True if the answer of another node will do.
+    /// True if the missing reply is acceptable because other nodes have answered the same requests.
     is_made_up_for: bool,
 }
 
 impl Host<'_> {
-    /// Heals everything, asks the nodes what they know, and judges.
+    /// Heals all faults, sends the final reads to the nodes, and checks the history.
     pub(super) fn finish(&mut self) -> Result<Judgement, Stop> {
         self.release();
         self.heal_all();
@@ -62,7 +63,7 @@ impl Host<'_> {
     }
 
     fn be_quiet(&mut self) -> Result<(), Stop> {
-        // Somebody waits only in real time.
+        // The pause is announced only in real time, where the user has to wait through it.
         if matches!(self.clock, Clock::Programs(_)) {
             let quiet = sentence!(
                 "quiet",
@@ -78,8 +79,8 @@ impl Host<'_> {
         vec![requests.into(); self.nodes.len()]
     }
 
-    /// Sends each node its requests, one after the other, up to the moment `until` or until it leaves one
-    /// without any answer. `next` may put a request before the others after each answer.
+    /// Sends each node its queued requests one at a time, until the time `until` or until the node leaves one
+    /// unanswered. After each reply, `next` may return a follow-up request, which is sent first.
     fn ask_in_turn(
         &mut self,
         mut queues: Queues,
@@ -147,7 +148,8 @@ impl Host<'_> {
         }
     }
 
-    /// Reads the logs from their beginnings at every node, and again those with a message that nobody saw.
+    /// Polls the logs from their beginnings at every node, then polls again those logs that have an
+    /// acknowledged message which no poll has returned.
     fn poll_to_the_ends(&mut self) -> Result<(), Stop> {
         let until = self.now() + self.recovery();
         let all = Ends::of_all(&self.clients.operations);
@@ -158,7 +160,8 @@ impl Host<'_> {
             if polls.is_empty() {
                 return Ok(());
             }
-            // No message counts as lost only because the time for asking ran out.
+            // These polls have no deadline, so that a message is not reported as lost merely because time ran
+            // out.
             self.ask_in_turn(self.for_all(polls), u64::MAX, |last| unseen.next_poll(last))?;
             if self.now() >= until {
                 return Ok(());
@@ -201,7 +204,7 @@ impl Host<'_> {
         Ok(judgement)
     }
 
-    /// Takes a pass away if a fault that was asked for never happened.
+    /// Makes a passing verdict inconclusive if a requested fault never happened.
     fn weigh_faults(&self, judgement: &mut Judgement) {
         for fault in self.settings.faults.iter().filter(|fault| !self.injected.contains(fault)) {
             judgement.doubt(Some(match (fault, self.nodes.len()) {
@@ -227,7 +230,8 @@ impl Host<'_> {
                 "the partitions in the steps separate no two nodes."
             )));
         }
-        // A program may need no message there, so this is no reason for doubt.
+        // A program may have no need to send across the partition, so this is only a note and the verdict
+        // stands.
         if self.injected.contains(&Fault::Partition) && self.lost_by_cut == 0 {
             judgement.notes.push(sentence!(
                 "idle-partition",
@@ -256,7 +260,7 @@ impl Host<'_> {
             Ok(judgement) => Some(judgement.clone()),
             Err(Stop::Fault(fault)) => stop(&fault.sentence),
             Err(Stop::Limit(why)) => stop(why),
-            // A replay interrupts the run before it, which has not ended by that.
+            // This interruption only restarts the run for a replay, so no verdict is recorded.
             Err(Stop::Interrupted) if !(self.is_stopped)() => None,
             Err(Stop::Interrupted | Stop::Input(_) | Stop::Step(_)) => Some(Judgement::new(
                 None,

@@ -1,4 +1,5 @@
-//! Listening to the programs: what they write, and when they end their turns.
+//! Reads the programs' output, and detects when a program has finished handling its input (the end of its
+//! turn).
 
 use std::time::{Duration, Instant};
 
@@ -15,7 +16,7 @@ use crate::trace::{Event, Kind};
 /// The most lines of a program that are kept until its turn ends.
 const TURN_LINES_MAX: usize = 1_000_000;
 
-/// A line of a log is cut after so many letters.
+/// The number of characters after which a log line is truncated.
 const LOG_CHARS_MAX: usize = 4_000;
 
 impl Host<'_> {
@@ -46,7 +47,7 @@ impl Host<'_> {
         self.listen_to(0..self.nodes.len(), wait)
     }
 
-    /// Waits until one of these programs writes something, and takes it.
+    /// Waits until one of these programs writes something, and processes that output.
     pub(super) fn listen_to(
         &mut self,
         nodes: std::ops::Range<usize>,
@@ -64,7 +65,7 @@ impl Host<'_> {
             }
         }
         let wait = Timespec { tv_sec: wait.as_secs() as _, tv_nsec: wait.subsec_nanos().into() };
-        // A signal that interrupts it changes nothing: whoever waits asks again.
+        // An interruption by a signal is harmless, because the caller polls again.
         let _ = poll(&mut pipes, Some(&wait));
         let mut ready: Vec<usize> = (owners.into_iter().zip(&pipes))
             .filter(|(_, pipe)| !pipe.revents().is_empty())
@@ -72,7 +73,7 @@ impl Host<'_> {
             .collect();
         drop(pipes);
         ready.dedup();
-        // While nobody writes there is time to see who has ended.
+        // When no program has output, there is time to check which processes have exited.
         let is_quiet = ready.is_empty();
         if is_quiet {
             ready.extend(nodes);
@@ -83,7 +84,7 @@ impl Host<'_> {
             let outputs = if is_quiet { process.last_words() } else { process.read() };
             let is_due = match self.clock {
                 Clock::Unknown(_) => false,
-                // Output in pieces is one turn: recordings must not differ.
+                // Output that arrives in pieces is handled as one turn, so that recordings are reproducible.
                 Clock::Host(_) => outputs.iter().any(Output::ends_turn),
                 Clock::Programs(_) => true,
             };
@@ -104,14 +105,14 @@ impl Host<'_> {
         Ok(())
     }
 
-    /// Takes all that a node has written, its logs first.
+    /// Processes everything that a node has written, starting with its log lines.
     pub(super) fn hear_all(&mut self, node: usize) -> Result<(), Stop> {
         let mut heard = std::mem::take(&mut self.nodes[node].heard);
         heard.sort_by_key(|output| !matches!(output, Output::Log(_)));
         heard.into_iter().try_for_each(|output| self.hear(node, output))
     }
 
-    /// Takes what a node has logged before its mistake is told.
+    /// Reads a node's pending log lines, so that they can be included when its error is reported.
     pub(super) fn listen_to_logs(&mut self, node: usize) {
         let mut outputs = std::mem::take(&mut self.nodes[node].heard);
         outputs.extend(self.nodes[node].process.as_mut().map(Process::read).unwrap_or_default());
@@ -181,7 +182,7 @@ impl Host<'_> {
         }
     }
 
-    /// A node ends its turn, and may ask to be woken.
+    /// Handles the message with which a node ends its turn, and schedules a wake-up if it asks for one.
     pub(super) fn plan_wake(&mut self, node: usize, message: &Message) -> Result<(), Stop> {
         let now = self.now();
         let at = message.body.field("at");

@@ -1,4 +1,4 @@
-//! A run that somebody watches: time passes at a pace for eyes, and what happens next is theirs to say.
+//! Live runs: time passes slowly enough to watch, and the user controls what happens next.
 
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::{Duration, Instant};
@@ -12,41 +12,41 @@ use crate::message::Body;
 use crate::steps::{self, Step};
 use crate::trace::{Event, Kind};
 
-/// The host looks for orders at least so often.
+/// The longest interval between two checks for control commands.
 const TICK: Duration = Duration::from_millis(10);
 
-/// The pace of the host's clock at the beginning: messages of ten milliseconds are seen flying.
+/// The initial speed of the host's clock relative to real time: slow enough to watch a 10 ms message travel.
 const PACE: f64 = 0.04;
 
 /// The fastest pace that can be asked for.
 const PACE_MAX: f64 = 10.0;
 
-/// Time passes so many times faster while nothing is on its way.
+/// The factor by which time speeds up while no message is in flight.
 const QUIET: f64 = 10.0;
 
-/// The deeds that whoever watches can ask for.
+/// The kinds of control command that the user of a live run can send.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Deed {
-    /// A step of `text` is played, in the words of `--play`.
+    /// Executes the step in `text`, which uses the syntax of `--play`.
     Step,
     /// The message `msg` arrives at once.
     Deliver,
-    /// It is lost.
+    /// Drops the message `msg`.
     Drop,
-    /// It is copied.
+    /// Duplicates the message `msg`.
     Copy,
-    /// It says `body` from now on.
+    /// Replaces the body of the message `msg` with `body`.
     Edit,
-    /// Messages between nodes wait until they are delivered.
+    /// Holds messages between nodes until they are delivered manually.
     Hold,
-    /// They no longer do.
+    /// Stops holding messages, and delivers those that were held.
     Release,
-    /// Clients ask by themselves.
+    /// Makes the clients send requests automatically.
     Ask,
-    /// They no longer do.
+    /// Stops the clients' automatic requests.
     Rest,
-    /// The host's clock passes so many `times` as fast as that on the wall.
+    /// Sets the speed of the host's clock to `times` the speed of real time.
     Pace,
     /// The programs start anew, and the first `events` of the run are replayed to them.
     Replay,
@@ -54,36 +54,36 @@ pub enum Deed {
     End,
 }
 
-/// A wish of whoever watches.
+/// A control command from the user of a live run.
 #[derive(Clone, Debug, Deserialize)]
 pub struct Order {
-    /// The deed.
+    /// The kind of command.
     #[serde(rename = "do")]
     pub deed: Deed,
-    /// The step.
+    /// The text of the step to execute.
     pub text: Option<String>,
     /// The number of the message.
     pub msg: Option<u64>,
     /// The new content of the message.
     pub body: Option<Body>,
-    /// The pace.
+    /// The new speed of the host's clock, as a multiple of real time.
     pub times: Option<f64>,
     /// The number of events to replay.
     pub events: Option<usize>,
 }
 
 impl Order {
-    /// An order without details.
+    /// Creates a command without arguments.
     pub fn new(deed: Deed) -> Self {
         Order { deed, text: None, msg: None, body: None, times: None, events: None }
     }
 }
 
-/// An order, and whoever waits to hear what became of it.
+/// A control command, with the callback that receives its result.
 pub struct Asked {
     /// The order.
     pub order: Order,
-    /// Is told whether it was carried out, or why not.
+    /// Called with `Ok` if the command was carried out, or else with the reason why not.
     pub answer: Box<dyn FnOnce(Result<(), String>) + Send>,
 }
 
@@ -94,13 +94,13 @@ pub(super) struct Watch {
     pace: f64,
     asks: bool,
     asked: Option<Instant>,
-    /// The first mistake of a node. The others go on without it.
+    /// The first error that a node made. The other nodes keep running without that node.
     fault: Option<Fault>,
 }
 
 impl Host<'_> {
-    /// Replays the script if there is one, and does what it is told. If it is told to begin anew, it stops
-    /// and leaves the script for the next run.
+    /// Drives a live run: replays `script` if there is one, then executes control commands. On a replay
+    /// command it stops, and stores the script for the next run in `script`.
     pub(super) fn attend(
         &mut self,
         orders: &Receiver<Asked>,
@@ -128,7 +128,8 @@ impl Host<'_> {
             self.obey(&Order { times: Some(0.0), ..Order::new(deed) }, &mut watch)?;
         }
         loop {
-            // Programs with clocks of their own are listened to meanwhile, which waits enough.
+            // In real time, polling the programs' output already blocks, so there is no need to wait here
+            // too.
             let wait = if is_host { TICK } else { Duration::ZERO };
             let asked = match orders.recv_timeout(wait) {
                 Ok(asked) => Some(asked),
@@ -161,7 +162,7 @@ impl Host<'_> {
         }
     }
 
-    /// Lets time pass, and clients ask.
+    /// Advances time, and sends an automatic client request if one is due.
     fn pass(&mut self, watch: &mut Watch) -> Result<(), Stop> {
         let (passed, rate) = (watch.last.elapsed().min(10 * TICK), self.settings.rate);
         watch.last = Instant::now();
@@ -178,7 +179,7 @@ impl Host<'_> {
         let times = if self.network.count() == 0 { QUIET * watch.pace } else { watch.pace };
         let until = now + (passed.as_micros() as f64 * times) as u64;
         while self.network.next().is_some_and(|at| at <= until) {
-            // Orders are heard even where nodes never stop talking.
+            // Return regularly, so that control commands are handled even if the nodes never stop sending.
             if watch.last.elapsed() >= TICK {
                 return Ok(());
             }
@@ -187,7 +188,8 @@ impl Host<'_> {
         self.advance(until)
     }
 
-    /// Takes a node that made a mistake out of the run, so that the others can be watched on.
+    /// If `done` is a node's error, crashes that node and records the error, so that the live run can
+    /// continue.
     pub(super) fn survive(
         &mut self,
         done: Result<(), Stop>,
@@ -208,7 +210,7 @@ impl Host<'_> {
         self.record(Event { times: Some(pace), ..self.event(Kind::Pace) });
     }
 
-    /// Lets what was held arrive.
+    /// Stops holding messages, and schedules the held ones for delivery now.
     pub(super) fn release(&mut self) {
         if self.is_holding {
             self.is_holding = false;
@@ -217,7 +219,7 @@ impl Host<'_> {
         }
     }
 
-    /// Carries out an order. What cannot be is an error of its input.
+    /// Executes a control command. An impossible command gives `Stop::Input`.
     pub(super) fn obey(&mut self, order: &Order, watch: &mut Watch) -> Result<(), Stop> {
         self.note(|| Move::Order(order.clone()));
         match order.deed {
@@ -300,7 +302,7 @@ impl Host<'_> {
             let text = Some(format!("at {} {}", self.time() / 1000, line.text));
             self.record(Event { text, ..self.event(Kind::Step) });
             let done = line.steps.iter().try_for_each(|step| self.step(begun, line, step));
-            // There is but one line, which whoever wrote it has before them.
+            // The user has just typed this single line, so the error needs no position.
             done.map_err(|stop| match stop {
                 Stop::Step(error) => Stop::Input(error.message),
                 stop => stop,

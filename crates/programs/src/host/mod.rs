@@ -1,7 +1,7 @@
-//! The host: runs programs as nodes, carries their messages, and asks what clients ask.
+//! The host: runs programs as nodes, carries their messages, and sends the clients' requests.
 //!
-//! It is one thread. Time is that of the programs, or the host's own where they take its clock
-//! (docs/programs.md): then one program at a time has its turn, and the same seed gives the same run.
+//! It is single-threaded. Time is real time, or the host's simulated time if the programs opt into its clock
+//! (docs/programs.md). In that case one program at a time has its turn, and the same seed gives the same run.
 
 mod clients;
 mod delivery;
@@ -40,13 +40,13 @@ use crate::workload::{Judgement, Operation};
 /// The time that a program with the host's clock may take to end its turn.
 const PATIENCE: Duration = Duration::from_secs(10);
 
-/// After so long the host looks whether it shall stop.
+/// The longest wait before the host checks whether it should stop.
 const LOOK_EVERY: Duration = Duration::from_millis(50);
 
-/// A host that is so many microseconds late says so at once.
+/// The lag behind schedule, in microseconds, from which the host immediately reports that it is too slow.
 const BEHIND: u64 = 100_000;
 
-/// The lines of its log with which a node's mistake is told.
+/// The number of log lines that are included when a node's error is reported.
 const LAST_LINES: usize = 10;
 
 /// The address at which nodes ask to be woken.
@@ -69,9 +69,9 @@ struct Node {
     state: State,
     process: Option<Process>,
     folder: PathBuf,
-    /// Messages that arrived while it could not be told, with their numbers.
+    /// Messages that arrived while the node could not receive them, with their numbers.
     waiting: Vec<(u64, Message)>,
-    /// Its output in the turn that it has.
+    /// The output that the node has written during its current turn.
     heard: Vec<Output>,
     /// The last lines of its log.
     log: VecDeque<String>,
@@ -83,21 +83,22 @@ struct Node {
     has_spoken: bool,
     /// True if its `init` offers the host's clock, and has no answer yet.
     has_clock_offer: bool,
-    /// The oddities that have been told.
+    /// The kinds of warning that have already been reported for this node.
     oddities: Vec<Oddity>,
 }
 
-/// The time of a run.
+/// The source of time in a run.
 enum Clock {
-    /// No program has said yet whose clock it takes. Their output waits, since this moment if there is any.
+    /// No program has chosen a clock yet. Output is buffered meanwhile; the value is when the first output
+    /// came, if any has.
     Unknown(Option<Instant>),
-    /// It runs with that of the programs.
+    /// Real time, measured from this instant: the programs use their own clocks.
     Programs(Instant),
-    /// It is the host's, in microseconds.
+    /// The host's simulated time, in microseconds.
     Host(u64),
 }
 
-/// A run.
+/// The state of one run: its nodes, network, services, clients and clock.
 struct Host<'a> {
     settings: &'a Settings,
     nodes: Vec<Node>,
@@ -107,32 +108,34 @@ struct Host<'a> {
     services: Services,
     clients: Clients,
     clock: Clock,
-    /// When all programs that run in real time had started.
+    /// The time by which all programs had started, in a real-time run. Reported times count from here.
     started: u64,
     /// The nodes that `$names` of steps stand for.
     named: BTreeMap<String, usize>,
-    /// True if all has healed: clients ask nothing more by themselves, and no message is lost.
+    /// True in the final phase of a run: clients send no more automatic requests, and no message is lost at
+    /// random.
     is_over: bool,
-    /// True if messages between nodes wait until somebody lets them arrive.
+    /// True if messages between nodes are held until the user delivers or releases them.
     is_holding: bool,
     /// When clients ask next, in microseconds.
     next_ask: u64,
     events: usize,
     messages: u64,
-    /// Those between nodes and services.
+    /// The number of messages among nodes and services, that is, not from or to a client.
     between: u64,
-    /// Those that were lost, and of these the ones by chance and at a cut link.
+    /// The number of lost messages. The next two fields count those lost at random and on a cut link.
     lost: u64,
     lost_by_chance: u64,
     lost_by_cut: u64,
     /// The faults that were injected.
     injected: Vec<faults::Fault>,
-    /// The reasons to stop that came up, of which a `Stop` has only the English.
+    /// The translatable form of each reason to stop that has come up. A `Stop` holds only the English text.
     stops: Vec<Judgement>,
     late: u64,
-    /// The host has kept to its agenda since then. Things due earlier were moved by hand, and are not late.
+    /// The time since which the host has followed its schedule. Events due earlier were moved manually, and
+    /// do not count as late.
     punctual_since: u64,
-    /// The moves of a run that is watched, from which it can be replayed.
+    /// The log of a live run's decisions and messages, from which the run can be replayed.
     journal: Option<Vec<Entry>>,
     /// The number of events up to which the journal is complete.
     replayable: usize,
@@ -140,8 +143,8 @@ struct Host<'a> {
     is_stopped: &'a dyn Fn() -> bool,
 }
 
-/// Runs programs as the settings say. `observe` is told every event as it happens; the run ends early when
-/// `is_stopped` says so.
+/// Runs programs as the settings say. `observe` is called with every event as it happens; the run ends early
+/// when `is_stopped` returns true.
 pub fn run(
     settings: &Settings,
     observe: &mut dyn FnMut(&Event),
@@ -150,8 +153,8 @@ pub fn run(
     run_with(settings, None, observe, is_stopped)
 }
 
-/// The same, where somebody watches and says what happens until it shall end. An event `Replay` begins
-/// the run anew, and the report is that of the last one.
+/// Like `run`, but the commands from `orders` control the run until one of them ends it. A `Replay` event
+/// restarts the run, and the report is that of the last run.
 pub fn live(
     settings: &Settings,
     orders: &std::sync::mpsc::Receiver<Asked>,
@@ -161,7 +164,7 @@ pub fn live(
     run_with(settings, Some(orders), observe, is_stopped)
 }
 
-/// A run, which is watched if there are orders.
+/// Runs the programs: as a live run if `orders` is given, otherwise as the settings say.
 pub(crate) fn run_with(
     settings: &Settings,
     orders: Option<&std::sync::mpsc::Receiver<Asked>>,
@@ -180,7 +183,7 @@ pub(crate) fn run_with(
     }
 }
 
-/// A run from its beginning to the verdict. `lead` says what happens between them.
+/// Performs one run from setup to verdict. `lead` drives the main phase between the two.
 fn led(
     settings: &Settings,
     observe: &mut dyn FnMut(&Event),
@@ -216,13 +219,14 @@ fn led(
     }
 }
 
-/// The host's own client at a node, which sends `init`, `topology` and the last requests. Each node has one,
-/// since a client has one open request. Their numbers are not those of the workload's clients.
+/// The name of the host's own client for a node, which sends `init`, `topology` and the final requests. Each
+/// node has one, since a client can have only one pending request. Their numbers differ from those of the
+/// workload's clients.
 fn operator(node: usize) -> Name {
     format!("c{}", if node == 0 { 0 } else { 1000 + node }).into()
 }
 
-/// A time in milliseconds, for people and recordings.
+/// Converts microseconds to milliseconds, the unit used in output and recordings.
 fn milliseconds(microseconds: u64) -> f64 {
     microseconds as f64 / 1000.0
 }
@@ -289,7 +293,7 @@ impl<'a> Host<'a> {
         }
     }
 
-    /// The time for people: that which programs took to start does not count.
+    /// The time that is reported to users, in microseconds. It excludes the programs' start-up time.
     fn time(&self) -> u64 {
         self.now().saturating_sub(self.started)
     }
@@ -303,7 +307,8 @@ impl<'a> Host<'a> {
         (self.observe)(&event);
     }
 
-    /// The mistake of a node, with its last lines. The sentence gets the name as `node`.
+    /// Builds the `Stop` for a node's error, with its last log lines. The node's name fills the placeholder
+    /// `node` in `what`.
     fn fault(&mut self, node: usize, what: Sentence) -> Stop {
         self.listen_to_logs(node);
         let node = &self.nodes[node];
@@ -322,20 +327,20 @@ impl<'a> Host<'a> {
         Stop::Fault(fault)
     }
 
-    /// A bound that was reached.
+    /// Builds the `Stop` for a limit that the run has reached.
     fn limit(&mut self, which: Sentence) -> Stop {
         let stop = Stop::Limit(which.text());
         self.stops.push(Judgement::new(None, which));
         stop
     }
 
-    /// Tells the keeper which programs run.
+    /// Sends the current process groups to the watchdog shell (`Keeper`).
     fn watch(&mut self) {
         let processes = self.nodes.iter().filter_map(|node| node.process.as_ref());
         self.keeper.watch(processes.map(Process::group));
     }
 
-    /// Lets a client ask a node; the place of the operation.
+    /// Sends a client's request to a node, and returns the index of the operation.
     fn ask(
         &mut self,
         client: &Name,
@@ -354,7 +359,7 @@ impl<'a> Host<'a> {
             ..self.event(Kind::Call)
         };
         self.record(call);
-        // The host itself waits for answers to these.
+        // `init` and `topology` get no client timeout, because the host itself waits for their replies.
         if !matches!(message.body.kind(), "init" | "topology") {
             self.network.plan(now + self.settings.patience_ms * 1000, Due::GiveUp(operation));
         }
@@ -362,7 +367,7 @@ impl<'a> Host<'a> {
         Ok(operation)
     }
 
-    /// Lets the next thing happen, unless that is after `until`.
+    /// Processes the next scheduled event, unless it is due after `until`.
     fn advance(&mut self, until: u64) -> Result<(), Stop> {
         if (self.is_stopped)() {
             return Err(Stop::Interrupted);
@@ -410,7 +415,8 @@ impl<'a> Host<'a> {
         }
     }
 
-    /// Notes that something happens so many microseconds late, and says so the first time that it matters.
+    /// Records that an event ran `late` microseconds behind schedule, and warns the first time the lag
+    /// reaches `BEHIND`.
     fn fall_behind(&mut self, late: u64) {
         if late >= BEHIND && self.late < BEHIND {
             let by = late / 1000;

@@ -1,7 +1,7 @@
-//! The network between the programs: messages on their way, how long they take, and what is cut.
+//! The network between the programs: messages in flight, their delays, and the links that are cut.
 //!
-//! Draws share no stream. The delay of a message depends on the seed, its content and how often the same was
-//! sent before, so that dropping one leaves all others as they were.
+//! Messages do not share a random number stream. The delay of a message depends on the seed, its content and
+//! how often an identical message was sent before, so that dropping one leaves all others as they were.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,10 +14,11 @@ use crate::settings::{Latency, Spread};
 /// The most messages on their way at once.
 pub(super) const FLIGHTS_MAX: usize = 100_000;
 
-/// The moment of messages that wait until somebody lets them arrive.
+/// The arrival time given to held messages, so far in the future that they wait until they are delivered
+/// manually.
 pub(super) const HELD: u64 = u64::MAX / 2;
 
-/// Something that will happen.
+/// A scheduled event.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Due {
     /// A message arrives.
@@ -26,36 +27,36 @@ pub(super) enum Due {
     Wake(usize),
     /// A client stops waiting for the answer to an operation.
     GiveUp(usize),
-    /// The clients may ask for something.
+    /// A client may send its next automatic request.
     Ask,
 }
 
-/// The moment of something, and its place among what happens then.
+/// The time of a scheduled event, and a sequence number that orders events with the same time.
 pub(super) type Moment = (u64, u64);
 
 /// A message on its way.
 #[derive(Clone, Debug)]
 pub(super) struct Flight {
     pub message: Message,
-    /// The writer, whatever name it bears.
+    /// The actual sender, which may differ from the message's `src`.
     pub by: Name,
     pub moment: Moment,
 }
 
-/// The network, and all else that will happen.
+/// The network, and the queue of all scheduled events.
 #[derive(Default)]
 pub(super) struct Network {
     /// Future events, in their order.
     agenda: BTreeMap<Moment, Due>,
     flights: BTreeMap<u64, Flight>,
     cuts: BTreeSet<(Name, Name)>,
-    /// The number of times that the same was sent.
+    /// How often each distinct message has been sent, by its hash.
     sent: BTreeMap<u64, u64>,
     last_message: u64,
     last_place: u64,
 }
 
-/// The fate of a message, drawn when it is sent.
+/// The delay of a message and whether it is lost, chosen at random when it is sent.
 pub(super) struct Fate {
     /// Microseconds until it arrives.
     pub delay: u64,
@@ -63,7 +64,7 @@ pub(super) struct Fate {
 }
 
 impl Network {
-    /// Puts something on the agenda.
+    /// Schedules an event for the time `at`, and returns its key in the queue.
     pub(super) fn plan(&mut self, at: u64, due: Due) -> Moment {
         self.last_place += 1;
         let moment = (at, self.last_place);
@@ -71,23 +72,23 @@ impl Network {
         moment
     }
 
-    /// The moment of what happens next.
+    /// The time of the next scheduled event.
     pub(super) fn next(&self) -> Option<u64> {
         self.agenda.first_key_value().map(|((at, _), _)| *at)
     }
 
-    /// Takes what happens next.
+    /// Removes and returns the next scheduled event, with its time.
     pub(super) fn pop(&mut self) -> Option<(u64, Due)> {
         self.agenda.pop_first().map(|((at, _), due)| (at, due))
     }
 
-    /// A number for a message.
+    /// Allocates the next message number.
     pub(super) fn number(&mut self) -> u64 {
         self.last_message += 1;
         self.last_message
     }
 
-    /// Draws what becomes of a message.
+    /// Chooses at random the delay of a message, and whether it is lost.
     pub(super) fn fate(
         &mut self,
         seed: u64,
@@ -131,20 +132,20 @@ impl Network {
         }
     }
 
-    /// Lets a message arrive before all else.
+    /// Moves a message to the front of the event queue.
     pub(super) fn hasten(&mut self, number: u64) {
         if let Some(flight) = self.take(number) {
             self.send(number, flight.message, flight.by, 0);
         }
     }
 
-    /// Lets the messages between nodes that are on their way wait.
+    /// Holds all in-flight messages between nodes until they are delivered or released.
     pub(super) fn hold(&mut self) {
         let is_near = |flight: &Flight| is_client(&flight.by) || is_client(&flight.message.dest);
         self.reschedule(|flight| !is_near(flight), HELD);
     }
 
-    /// Lets all that was held arrive at a moment, in the order in which it was sent.
+    /// Schedules all held messages to arrive at the time `at`, in the order in which they were sent.
     pub(super) fn release(&mut self, at: u64) {
         self.reschedule(|flight| flight.moment.0 >= HELD, at);
     }
@@ -180,12 +181,12 @@ impl Network {
         self.flights.len()
     }
 
-    /// Cuts the way from one node to another.
+    /// Cuts the link from one node to another.
     pub(super) fn cut(&mut self, from: &Name, to: &Name) {
         self.cuts.insert((from.clone(), to.clone()));
     }
 
-    /// Heals it.
+    /// Restores the link from one node to another.
     pub(super) fn heal(&mut self, from: &Name, to: &Name) {
         self.cuts.remove(&(from.clone(), to.clone()));
     }

@@ -42,16 +42,16 @@ impl Host<'_> {
         Ok(())
     }
 
-    /// Plans the next request of the clients: they ask at random, so often on average.
+    /// Schedules the next client request after a random delay, whose mean follows from the configured rate.
     fn plan_ask(&mut self) {
         let mean = 1_000_000_000 / self.settings.rate.max(1);
         let wait = self.clients.requests.draw(2 * mean + 1);
-        // From when it was due, not from when the host came to it.
+        // Count from when the previous request was due, not from when the host got to it.
         self.next_ask += wait;
         self.network.plan(self.next_ask, Due::Ask);
     }
 
-    /// Lets a client that is free ask its node.
+    /// Schedules the next automatic request, and makes an idle client send one now.
     pub(super) fn ask_next(&mut self) -> Result<(), Stop> {
         if self.is_over {
             return Ok(());
@@ -60,14 +60,14 @@ impl Host<'_> {
         self.ask_freely()
     }
 
-    /// The same at once.
+    /// Makes a random idle client, if there is one, send a request now.
     pub(super) fn ask_freely(&mut self) -> Result<(), Stop> {
         let is_free = |number: &u16| !self.clients.waits(&format!("c{number}").into());
         let free: Vec<u16> = (1..=self.settings.clients).filter(is_free).collect();
         if free.is_empty() { Ok(()) } else { self.ask_one_of(&free) }
     }
 
-    /// Lets one of these clients ask.
+    /// Makes one of these clients, chosen at random, send a request.
     pub(super) fn ask_one_of(&mut self, clients: &[u16]) -> Result<(), Stop> {
         let number = clients[self.clients.requests.draw(clients.len() as u64) as usize];
         self.note(|| Move::Ask(number));
@@ -103,7 +103,7 @@ impl Host<'_> {
             }
             Step::UntilReply(client) => {
                 let client = Name::from(client.as_str());
-                // Whoever waits gives up in the end.
+                // This loop ends, because a waiting client eventually times out.
                 while self.clients.waits(&client) {
                     self.advance(self.now() + STEP_PATIENCE)?;
                 }
@@ -172,7 +172,7 @@ impl Host<'_> {
         }
     }
 
-    /// The node that a step means.
+    /// Resolves a node's name in a step to the node's index.
     fn place(&self, place: &Place, line: &Line) -> Result<usize, Stop> {
         let found = match place.starts_with('$') {
             true => self.named.get(place).copied(),
@@ -201,8 +201,8 @@ impl Host<'_> {
         self.places(places, line)?.into_iter().try_for_each(|node| act(self, node))
     }
 
-    /// True if a message on its way fits. Names that stand for no node yet are given by it: different names
-    /// are different nodes.
+    /// True if an in-flight message matches the selector. The match binds any unbound `$names` to nodes;
+    /// different names get different nodes.
     fn meet(&mut self, selector: &Selector) -> bool {
         let fits = |flight: &Flight| -> Option<Vec<(String, usize)>> {
             let mut given: Vec<(String, usize)> = Vec::new();
@@ -235,8 +235,8 @@ impl Host<'_> {
         true
     }
 
-    /// Does something to messages on their way: to the oldest where sender, receiver and kind are given,
-    /// else to all that fit.
+    /// Applies an action to in-flight messages: to the oldest match if the selector gives sender, receiver
+    /// and kind, otherwise to all matches.
     fn each(
         &mut self,
         selector: &Selector,

@@ -1,4 +1,4 @@
-//! A program that runs as a node: its process, its pipes, and the end of all that it started.
+//! A program that runs as a node: its process, its pipes, and the termination of everything that it started.
 
 use std::ffi::OsString;
 use std::io::{self, ErrorKind, Read, Write};
@@ -34,7 +34,7 @@ pub(super) enum Output {
 }
 
 impl Output {
-    /// True if it is an `init_ok` that takes the host's clock, or a message to that clock.
+    /// True if this output is an `init_ok` that opts into the host's clock, or a message to that clock.
     pub(super) fn takes_clock(&self) -> bool {
         let Output::Line(line) = self else { return false };
         let takes =
@@ -42,7 +42,7 @@ impl Output {
         Message::read(line).is_ok_and(|message| takes(&message.body) || &*message.dest == CLOCK)
     }
 
-    /// True if a starting program has answered `init` with it, or has made a mistake.
+    /// True if this output ends a program's start-up: it is either the reply to `init` or an error.
     pub(super) fn ends_start(&self) -> bool {
         match self {
             Output::Log(_) => false,
@@ -52,7 +52,7 @@ impl Output {
         }
     }
 
-    /// True if a program that takes the host's clock says nothing more after it, until it is told something.
+    /// True if a program on the host's clock writes nothing after this output until it receives more input.
     pub(super) fn ends_turn(&self) -> bool {
         match self {
             Output::Log(_) => false,
@@ -80,8 +80,8 @@ impl<P: Read + AsFd> Lines<P> {
         Ok(Lines { pipe, rest: Vec::new(), is_open: true, is_skipping: false })
     }
 
-    /// Reads what is there and hands over each whole line; of one that is too long, its beginning as an
-    /// error. At the end the last one need not be whole.
+    /// Reads the available bytes and calls `each` with every complete line. For a line that is too long, it
+    /// passes the beginning as an error. At end of file, the last line may be incomplete.
     fn read(&mut self, mut each: impl FnMut(Result<String, String>)) {
         let mut buffer = [0; 1 << 16];
         let mut text = |rest: &mut Vec<u8>, is_whole: bool| {
@@ -121,7 +121,7 @@ pub(super) struct Process {
     has_ended: bool,
     group: Pid,
     input: ChildStdin,
-    /// Input that it has not taken yet.
+    /// Input that has not yet been written to the program's pipe.
     unread: Vec<u8>,
     output: Lines<std::process::ChildStdout>,
     log: Lines<std::process::ChildStderr>,
@@ -157,14 +157,15 @@ impl Process {
         self.group.as_raw_nonzero().get()
     }
 
-    /// Hands a line to the program; false if too much waits already.
+    /// Queues a line for the program's standard input. Returns false if too much input is already queued.
     pub(super) fn tell(&mut self, line: &str) -> bool {
         self.unread.extend_from_slice(line.as_bytes());
         self.push();
         self.unread.len() <= UNREAD_BYTES_MAX
     }
 
-    /// Writes as much as the pipe takes. That a program has ended shows at its output.
+    /// Writes as much queued input as the pipe accepts. If the program has exited, that is detected on its
+    /// output instead.
     pub(super) fn push(&mut self) {
         while !self.unread.is_empty() {
             match self.input.write(&self.unread) {
@@ -176,12 +177,12 @@ impl Process {
         }
     }
 
-    /// True if something waits until the program reads.
+    /// True if some input is still queued for the program.
     pub(super) fn has_unread(&self) -> bool {
         !self.unread.is_empty()
     }
 
-    /// The line that it has begun on standard output and not ended.
+    /// The unterminated line that the program has written to standard output, if any.
     pub(super) fn open_line(&self) -> Option<String> {
         let line = String::from_utf8_lossy(&self.output.rest);
         (!line.trim().is_empty()).then(|| line.into_owned())
@@ -198,8 +199,8 @@ impl Process {
         output.into_iter().chain(self.log.is_open.then(|| self.log.pipe.as_fd()))
     }
 
-    /// Reads what it wrote. Logs come first: what a program logs before it answers is there when its answer
-    /// is.
+    /// Reads the program's output. Log lines come first, so that whatever it logged before a reply is
+    /// available with that reply.
     pub(super) fn read(&mut self) -> Vec<Output> {
         let was_open = self.output.is_open;
         let (mut lines, mut all) = (Vec::new(), Vec::new());
@@ -212,9 +213,9 @@ impl Process {
         all
     }
 
-    /// Lets it stand still, or go on.
+    /// Suspends the process group if `still` is true, and resumes it otherwise.
     pub(super) fn hold(&self, still: bool) {
-        // A group that is gone needs neither.
+        // The error is ignored: a group that no longer exists needs neither signal.
         let _ = kill_process_group(self.group, if still { Signal::STOP } else { Signal::CONT });
     }
 
@@ -237,7 +238,7 @@ impl Process {
         all
     }
 
-    /// The words for how it ended. A program that has closed its output and runs on is ended.
+    /// Describes how the program ended. A program that has closed its output but keeps running is killed.
     pub(super) fn ending(&mut self) -> Sentence {
         for _ in 0..100 {
             if self.is_gone() {
@@ -254,8 +255,8 @@ impl Process {
         }
     }
 
-    /// Ends all that belongs to its group. Until the program itself is waited for, no other group has its
-    /// number.
+    /// Kills the program's whole process group. Until the program itself is reaped, no other group can get
+    /// the same id.
     fn end(&mut self) -> Option<ExitStatus> {
         if !self.has_ended {
             self.has_ended = true;
@@ -272,18 +273,19 @@ impl Drop for Process {
     }
 }
 
-/// A shell that ends all programs when the host is gone, even if nobody could tell it to: its input closes
-/// then.
+/// A watchdog shell that kills all programs when the host exits, even without warning: it notices that its
+/// standard input closes.
 pub(super) struct Keeper {
     shell: Child,
 }
 
-/// The last line names the groups that live, and `RUN_FOLDER` is the folder of the run.
+/// The watchdog's shell script. The last line that it reads lists the live process groups, and `RUN_FOLDER`
+/// is the folder of the run.
 const KEEP: &str = "trap '' HUP INT TERM; while read -r line; do groups=$line; done; \
     for group in $groups; do kill -s KILL -- \"-$group\" 2>/dev/null; done; rm -rf -- \"$RUN_FOLDER\"";
 
 impl Keeper {
-    /// Starts it for a run whose folder goes with it.
+    /// Starts the watchdog for a run. It also removes `folder` when the run ends.
     pub(super) fn start(folder: &Path) -> io::Result<Self> {
         let mut shell = Command::new("/bin/sh");
         // As an argument, the folder's name would make `pkill -f consensus-playground` kill the shell too.
@@ -292,7 +294,7 @@ impl Keeper {
         Ok(Keeper { shell: shell.process_group(0).spawn()? })
     }
 
-    /// Says which groups live.
+    /// Sends the watchdog the current list of live process groups.
     pub(super) fn watch(&mut self, groups: impl Iterator<Item = i32>) {
         let groups: Vec<String> = groups.map(|group| group.to_string()).collect();
         if let Some(input) = &mut self.shell.stdin {

@@ -1,4 +1,5 @@
-//! “Do otherwise from here”: a new run that is steered along an earlier one.
+//! Replays an earlier run up to a chosen point, so that the user can continue differently (“Do otherwise from
+//! here”).
 //!
 //! Requests, faults and deliveries happen in the same order. Only messages that the new programs really sent
 //! are delivered, so the verdict is about a run that took place, even where they behave differently.
@@ -15,13 +16,14 @@ use crate::trace::{Event, Kind};
 /// The most events that can be replayed. The journal holds their messages in memory.
 const EVENTS_MAX: usize = 200_000;
 
-/// The most differences that are told one by one. Later ones mostly follow from those.
+/// The most differences between the two runs that are reported individually. Later ones mostly follow from
+/// those.
 const DIFFERENCES_MAX: usize = 20;
 
-/// The microseconds that a program in real time may take longer for a message than in the earlier run.
+/// How much later than in the earlier run a real-time program may send a message, in microseconds.
 const GRACE: u64 = 2_000_000;
 
-/// The same, once the runs differ.
+/// The shorter wait that replaces `GRACE` once the two runs differ, in microseconds.
 const SHORT_GRACE: u64 = 50_000;
 
 /// A message, and the node that wrote it.
@@ -32,10 +34,10 @@ pub(super) struct Sent {
     pub message: Message,
 }
 
-/// The likeness of two messages on one link.
+/// How closely two messages on the same link match.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Likeness {
-    /// Equal, letter by letter.
+    /// The messages have exactly the same text.
     Text,
     /// Equal but for the numbers of requests, which depend on the order of a program's threads.
     Content,
@@ -65,7 +67,7 @@ impl Sent {
 /// A decision of the host, or a message that followed from one.
 pub(super) enum Move {
     Due(Due),
-    /// The client of this number asked by itself.
+    /// The client with this number sent an automatic request.
     Ask(u16),
     Order(Order),
     Send(Sent),
@@ -85,11 +87,11 @@ impl Entry {
     }
 }
 
-/// The journal of an earlier run, cut at the moment from which the new one goes its own way.
+/// The journal of an earlier run, split at the point where the new run stops following it.
 pub(super) struct Script {
     before: Vec<Entry>,
     after: Vec<Entry>,
-    /// True if clients were asking by themselves.
+    /// True if clients were sending requests automatically.
     pub asks: bool,
 }
 
@@ -120,7 +122,7 @@ impl Host<'_> {
         }
     }
 
-    /// The script for a replay of so many events.
+    /// Builds the script that replays the first `events` events of this run.
     pub(super) fn script(&mut self, events: Option<usize>, asks: bool) -> Result<Script, String> {
         let most = self.events.min(self.replayable);
         let events = events
@@ -135,7 +137,7 @@ impl Host<'_> {
         Ok(Script { after: before.split_off(end), before, asks })
     }
 
-    /// Makes the moves of a script, and tells where the programs behave differently.
+    /// Replays the entries of a script, and reports where the programs behave differently.
     pub(super) fn replay(&mut self, script: &Script, watch: &mut Watch) -> Result<(), Stop> {
         let mut comparison = Comparison::default();
         self.punctual_since = u64::MAX;
@@ -198,7 +200,8 @@ impl Host<'_> {
             Move::Order(order) => {
                 let msg = order.msg.as_ref().and_then(renumbered);
                 match self.obey(&Order { msg, ..order.clone() }, watch) {
-                    // It was refused in the earlier run too, or its message is a difference that was told.
+                    // The command was rejected in the earlier run too, or its message is missing, which has
+                    // been reported as a difference.
                     Err(Stop::Input(_)) => Ok(()),
                     done => done,
                 }

@@ -9,11 +9,11 @@ use crate::workload::{Operation, Verdict};
 /// Why a run ended early.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Stop {
-    /// A program did what no node may do.
+    /// A program broke the rules for nodes.
     Fault(Fault),
-    /// Somebody wanted it to end.
+    /// The run was interrupted on request.
     Interrupted,
-    /// A bound was reached, which is told.
+    /// The run reached a limit, which the text describes.
     Limit(String),
     /// What is wrong with the input, such as a program that could not be started.
     Input(String),
@@ -37,7 +37,7 @@ pub struct Fault {
 pub struct Report {
     /// Why it ended early.
     pub stop: Option<Stop>,
-    /// The verdict on what clients were told, if it was played to its end.
+    /// The verdict on the replies that clients received, if the run was completed.
     pub verdict: Option<Verdict>,
     /// The conclusion on the whole run, also if it ended early.
     pub conclusion: Conclusion,
@@ -47,11 +47,11 @@ pub struct Report {
     pub operations: Vec<Operation>,
     /// The number of messages that were sent.
     pub messages: u64,
-    /// The number of those between nodes and services.
+    /// The number of messages among nodes and services, that is, not from or to a client.
     pub between: u64,
     /// True if the programs took the host's clock, so that the seed repeats the run.
     pub is_repeatable: bool,
-    /// The most that a message was late, in microseconds, since the machine was too slow.
+    /// The longest lag of a message behind its schedule because the machine was too slow, in microseconds.
     pub late: u64,
     /// The length of the run for the programs, in microseconds.
     pub duration: u64,

@@ -1,4 +1,4 @@
-//! The start of nodes. They get `init` together, and may talk before they answer it.
+//! The start-up of nodes. They get `init` together, and may send messages before they answer it.
 
 use std::time::{Duration, Instant};
 
@@ -12,7 +12,8 @@ use crate::sentence::{Sentence, sentence};
 use crate::trace::{Event, Kind};
 use crate::workload::Workload;
 
-/// A program that has talked for so long without taking the host's clock has its own.
+/// How long after its first output a program may still opt into the host's clock. After that it is taken to
+/// use real time.
 const CLOCK_PATIENCE: Duration = Duration::from_millis(500);
 
 impl Host<'_> {
@@ -42,7 +43,7 @@ impl Host<'_> {
         if self.settings.workload == Workload::Broadcast {
             ready = ready.and_then(|()| self.request_of_all(&started, Host::topology));
         }
-        // In a run that is watched, the others go on after the mistake of one.
+        // In a live run, the other nodes keep running after one node's error.
         started.iter().for_each(|node| self.nodes[*node].state = State::Up);
         ready?;
         started.into_iter().try_for_each(|node| self.tell_waiting(node))
@@ -90,7 +91,7 @@ impl Host<'_> {
         json!({ "type": "topology", "topology": topology })
     }
 
-    /// Asks nodes for something that they need before clients may ask, and waits for all answers.
+    /// Sends nodes a setup request that must precede client requests, and waits for all replies.
     fn request_of_all(
         &mut self,
         nodes: &[usize],
@@ -102,7 +103,8 @@ impl Host<'_> {
         }
         let patience = Duration::from_millis(self.settings.start_ms);
         for (node, operation) in asked {
-            // Each has its own time: many programs that start at once slow each other down.
+            // Each node gets its own time allowance, because many programs that start at once slow each other
+            // down.
             let (begun, until) = (Instant::now(), self.now() + patience.as_micros() as u64);
             while self.clients.is_open(operation) {
                 let is_over = match self.clock {
@@ -144,7 +146,8 @@ impl Host<'_> {
         sentence.with("kind", &kind).with("seconds", &(self.settings.start_ms as f64 / 1000.0))
     }
 
-    /// Listens to the starting programs, and settles whose clock counts as soon as their output shows it.
+    /// Reads the output of the starting programs, and chooses real or simulated time as soon as that output
+    /// shows which they use.
     pub(super) fn find_clock(&mut self) -> Result<(), Stop> {
         self.listen(LOOK_EVERY)?;
         let mut all = self.nodes.iter().flat_map(|node| &node.heard);
@@ -153,7 +156,8 @@ impl Host<'_> {
         } else if let Clock::Unknown(since) = &mut self.clock
             && all.any(|output| !matches!(output, Output::Log(_)))
         {
-            // The first node decides if it can, so that a mistake of all is told of that one.
+            // Wait briefly for the first node's reply, so that an error common to all nodes is reported for
+            // that node.
             let has_answer = self.nodes[0].heard.iter().any(Output::ends_start);
             if has_answer || since.get_or_insert_with(Instant::now).elapsed() >= CLOCK_PATIENCE {
                 return self.take_real_time();

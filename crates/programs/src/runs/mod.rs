@@ -50,7 +50,7 @@ fn run_test(
             Traffic { sent: test.log_net_send, arrived: test.log_net_recv, ..Traffic::default() };
         let run = once(&plan, traffic, console)?;
         findings.include(&run.conclusion);
-        // The files are those of the last run.
+        // Each run overwrites the output files, so only the last run's write errors matter.
         write_errors = run.write_errors;
         if !run.conclusion.holds() {
             break;
@@ -108,7 +108,7 @@ impl Traffic {
     }
 }
 
-/// The requests of all clients in a thousand seconds, where somebody watches them.
+/// The total request rate of the clients in a live run, in requests per 1,000 seconds.
 const WATCHED_RATE: u64 = 1_000;
 
 /// Makes one run, and writes its files.

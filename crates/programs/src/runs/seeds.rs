@@ -14,7 +14,7 @@ use crate::host::{self, Report, Stop};
 use crate::settings::Settings;
 use crate::trace::Event;
 
-/// The time for which a failing run is made shorter.
+/// The time limit for shrinking a failing run.
 const SHORTENING: Duration = Duration::from_secs(60);
 
 fn range(text: &str) -> Result<std::ops::RangeInclusive<u64>, String> {
@@ -62,7 +62,7 @@ pub(super) fn search(
         if count == 0 {
             notes.clone_from(&found.notes);
         }
-        // A note must be true of every run.
+        // Keep only the notes that apply to every run.
         notes.retain(|note| found.notes.contains(note));
         count += 1;
         undecided += u64::from(!conclusion.holds());
@@ -142,7 +142,7 @@ fn print_steps(
     }
 }
 
-/// Leaves out faults as long as something breaks without them.
+/// Shrinks a failing run by removing faults for as long as the run still fails without them.
 fn shorten(
     plan: &mut Plan,
     found: &mut Report,
@@ -162,7 +162,8 @@ fn shorten(
         let again =
             run_silently(plan, &shorter, &format!("shortening seed {}", shorter.seed), console)?;
         if again.conclusion.is_violated() {
-            // The figures of `--json` are those of the seed's whole run.
+            // Only these fields are replaced: the statistics in `--json` stay those of the seed's unshrunk
+            // run.
             (found.conclusion, found.stop) = (again.conclusion, again.stop);
             (found.notes, plan.settings) = (again.notes, shorter);
             chunks.removed();

@@ -39,7 +39,7 @@ pub(super) fn json(report: &Report, Plan { settings, .. }: &Plan) -> Value {
     with_conclusion(object, &report.conclusion)
 }
 
-/// Prints the details that the line of the conclusion lacks.
+/// Prints the details of a report that its one-line conclusion leaves out.
 pub(super) fn print(report: &Report, say: &mut dyn FnMut(&str)) {
     if let Some(Fault { node, log, .. }) = fault_of(report).filter(|it| !it.log.is_empty()) {
         say(&format!("  the last lines that {node} logged:"));

@@ -7,19 +7,20 @@ use super::{Datum, Judgement, Operation, Outcome, Workload};
 use crate::message::{Body, Name};
 use crate::sentence::{Sentence, sentence};
 
-/// The answer of each node after all had healed. Its first counts: asking again would hide a stale one.
+/// Each node's reply to the final read, after all faults were healed. Its first reply counts, because a retry
+/// would hide a stale one.
 fn last_reads(operations: &[Operation]) -> BTreeMap<&Name, &Body> {
     let last = operations.iter().rev().filter(|one| one.is_final);
     last.filter_map(|one| Some((&one.node, one.answer()?))).collect()
 }
 
-/// The doubt where a node has not said what it knows in the end.
+/// The reason for an inconclusive verdict if some node has not answered its final read.
 fn unread(operations: &[Operation], reads: &BTreeMap<&Name, &Body>) -> Option<Sentence> {
     let node = &operations.iter().find(|one| !reads.contains_key(&one.node))?.node;
     Some(sentence!("unread", "{node} has not said what it knows in the end.", node))
 }
 
-/// Names in English, and in Chinese.
+/// Formats a list of node names, once for English and once for Chinese.
 fn names(nodes: &[&Name]) -> (String, String) {
     let nodes: Vec<&str> = nodes.iter().map(|name| &***name).collect();
     let english = match nodes.as_slice() {
@@ -45,13 +46,14 @@ struct Element<'a> {
 }
 
 impl Element<'_> {
-    /// The moment from which a client knew that it is there.
+    /// The earliest time at which a client knew that the element is in the set.
     fn known(&self) -> Option<u64> {
         self.found.values().chain(&self.acknowledged).filter_map(|one| one.returned).min()
     }
 }
 
-/// The kind of request that adds to a set, its field, and that of a read's answer.
+/// For a set workload: the type of the request that adds an element, the field with that element, and the
+/// field of a read's reply.
 fn words(workload: Workload) -> Option<(&'static str, &'static str, &'static str)> {
     match workload {
         Workload::Broadcast => Some(("broadcast", "message", "messages")),
@@ -82,11 +84,12 @@ fn elements(workload: Workload, operations: &[Operation]) -> BTreeMap<Datum, Ele
     elements
 }
 
-/// The times for which reads missed the elements of a set after they were known, in milliseconds, sorted.
+/// For each element of a set, how long reads still missed it after it was known to exist. In milliseconds,
+/// sorted.
 pub(crate) struct StableLatencies(Vec<u64>);
 
 impl StableLatencies {
-    /// Those of a run. Only workloads with a set have any.
+    /// Computes the stable latencies of a run. Only workloads with a set have any.
     pub(crate) fn of(workload: Workload, operations: &[Operation]) -> Self {
         StableLatencies::among(&elements(workload, operations))
     }
@@ -99,14 +102,15 @@ impl StableLatencies {
         StableLatencies(latencies)
     }
 
-    /// The quantile for a part from 0 to 1.
+    /// The quantile at `part`, a fraction from 0 to 1.
     pub(crate) fn quantile(&self, part: f64) -> Option<u64> {
         let place = (self.0.len() as f64 * part) as usize;
         self.0.get(place).or(self.0.last()).copied()
     }
 }
 
-/// The sentence about an element that somebody knew of, and that these nodes lack in the end.
+/// Describes a lost element: one that was acknowledged or read, but that the nodes in `without` lack at the
+/// end.
 fn loss(element: &Element, with: &[&Name], without: &[&Name]) -> Option<Sentence> {
     if let Some(read) = without.iter().find_map(|node| element.found.get(node)) {
         return Some(read.named_in(sentence!(
@@ -139,7 +143,8 @@ fn loss(element: &Element, with: &[&Name], without: &[&Name]) -> Option<Sentence
     Some(sentence.with("others", &others).with("having", &having))
 }
 
-/// In the end every node holds all that was acknowledged or read, and none ever holds what nobody sent.
+/// Checks a set workload: in the end every node must hold all elements that were acknowledged or read, and no
+/// node may ever hold one that nobody sent.
 pub(super) fn set(workload: Workload, operations: &[Operation]) -> Judgement {
     let (reads, elements) = (last_reads(operations), elements(workload, operations));
     let list = words(workload).map_or("", |(_, _, list)| list);
@@ -176,14 +181,16 @@ pub(super) fn set(workload: Workload, operations: &[Operation]) -> Judgement {
     judgement
 }
 
-/// The sums that are followed one by one; of more, only the smallest and the largest count.
+/// The most possible sums that are tracked individually. Beyond that, only the smallest and the largest are
+/// used.
 const SUMS_MAX: usize = 10_000;
 
 fn delta(add: &Operation) -> i128 {
     i128::from(add.request["delta"].as_i64().unwrap_or_default())
 }
 
-/// The first read that found more or less than any choice of additions makes, however stale it may be.
+/// Describes the first read whose value is above or below every sum of a subset of the additions, so that
+/// staleness cannot explain it.
 fn made_up(operations: &[Operation]) -> Option<Sentence> {
     let deltas = || operations.iter().filter(|one| one.may_count()).map(delta);
     let low: i128 = deltas().filter(|delta| *delta < 0).sum();
@@ -202,7 +209,7 @@ fn made_up(operations: &[Operation]) -> Option<Sentence> {
     })
 }
 
-/// In the end every node knows the sum of all that was added.
+/// Checks a counter workload: in the end every node must report the sum of all additions.
 pub(super) fn counter(operations: &[Operation]) -> Judgement {
     let reads = last_reads(operations);
     let adds = || operations.iter().filter(|one| one.kind() == "add");

@@ -3,10 +3,11 @@
 use super::{Judgement, Operation, Outcome, Workload};
 use crate::sentence::{Sentence, sentence};
 
-/// Kinds of request without which the others still show something.
+/// The kinds of request that a passing run need not have sent, because the other kinds still test something.
 const OPTIONAL: [&str; 3] = ["cas", "commit_offsets", "list_committed_offsets"];
 
-/// Takes a pass away if a kind of request never succeeded, and notes the kinds that were not checked.
+/// Makes a passing verdict inconclusive if a kind of request never succeeded, and notes the kinds that were
+/// not checked.
 pub(super) fn weigh(workload: Workload, operations: &[Operation], judgement: &mut Judgement) {
     let mut missing = Vec::new();
     for kind in workload.requests().iter().map(|request| request.kind) {
@@ -25,18 +26,19 @@ pub(super) fn weigh(workload: Workload, operations: &[Operation], judgement: &mu
         }
     }
     if !missing.is_empty() && judgement.holds != Some(false) {
-        // Other doubts follow from these.
+        // Replace any other reasons for an inconclusive verdict, since they follow from the missing requests.
         (judgement.holds, judgement.sentences) = (None, missing);
     }
 }
 
-/// The requests by which availability is measured. The host repeats its last ones until they succeed.
+/// The requests by which availability is measured. The host's final requests count only if there are no
+/// others, because it retries them until they succeed.
 pub(crate) fn of_clients(operations: &[Operation]) -> impl Iterator<Item = &Operation> + Clone {
     let has_others = operations.iter().any(|one| !one.is_final);
     operations.iter().filter(move |one| !one.is_final || !has_others)
 }
 
-/// Checks that at least this part of all requests succeeded.
+/// Checks that at least the fraction `part` of all requests succeeded.
 pub(crate) fn available(operations: &[Operation], part: f64) -> Option<Sentence> {
     let failed = of_clients(operations).filter(|one| one.answer().is_none());
     let (count, all) = (failed.clone().count(), of_clients(operations).count());

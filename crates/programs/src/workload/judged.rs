@@ -12,7 +12,7 @@ use super::reads::Reads;
 use super::{Datum, Judgement, NO_SUCH_KEY, Operation, Outcome, Workload};
 use crate::sentence::{Sentence, sentence};
 
-/// A value as checkers know it: nil, or its text.
+/// Converts a JSON value to the consistency checkers' form: `None` for nil, otherwise its text.
 fn value_of(value: &Value) -> Option<Text> {
     (!value.is_null()).then(|| text_of(value))
 }
@@ -26,8 +26,8 @@ fn text_of(value: &Value) -> Text {
     }
 }
 
-/// The history of these operations, whose commands and answers `read` tells. An operation of which it tells
-/// none constrains nothing.
+/// Builds a history from these operations. `read` converts each to a command and a response; an operation for
+/// which it returns none is no constraint.
 fn history_of(
     operations: &[Operation],
     read: impl Fn(&Operation) -> Option<(Text, Command, Answer)>,
@@ -79,7 +79,7 @@ fn history_of_registers(operations: &[Operation]) -> History {
     })
 }
 
-/// The judgement by each model of a list.
+/// Checks each consistency model in a list, and combines the results.
 fn each_model(
     models: &str,
     check: impl Fn(&str) -> Result<Judgement, String>,
@@ -92,7 +92,7 @@ fn each_model(
     Ok(judgement)
 }
 
-/// A key-value store must be linearizable, or what else is asked for.
+/// Checks the history of a key-value store for linearizability, or for the requested models.
 pub(super) fn registers(
     operations: &[Operation],
     models: Option<&str>,
@@ -116,7 +116,7 @@ pub(super) fn registers(
     Ok(all)
 }
 
-/// A step of a transaction, with what it found.
+/// Converts one read or write of a transaction, with its result, to the checkers' form.
 fn step_of(asked: &Value, told: Option<&Value>) -> Step {
     let key = text_of(&asked[1]);
     match asked[0].as_str() {
@@ -158,7 +158,7 @@ fn history_of_transactions(operations: &[Operation]) -> History {
     })
 }
 
-/// The history of a workload of which consistency models speak, as lines of JSON.
+/// The history as JSON lines, or `None` if no consistency model applies to the workload.
 pub(super) fn written(workload: Workload, operations: &[Operation]) -> Option<String> {
     let (history, object) = match workload {
         Workload::LinKv => (history_of_registers(operations), Object::Kv),
@@ -170,7 +170,7 @@ pub(super) fn written(workload: Workload, operations: &[Operation]) -> Option<St
     Some(consistency::formats::write(&history, object))
 }
 
-/// Transactions must be strictly serializable, or what else is asked for.
+/// Checks a history of transactions for strict serializability, or for the requested models.
 pub(super) fn transactions(
     workload: Workload,
     operations: &[Operation],
@@ -215,7 +215,8 @@ pub(super) fn transactions(
     }));
     let mut served = operations.iter().filter(|one| one.answer().is_some()).map(|one| &one.node);
     let has_nodes = served.next().is_some_and(|first| served.any(|node| node != first));
-    // Weak levels allow this, and Maelstrom passes it.
+    // Weak isolation levels allow nodes never to see each other's writes, and Maelstrom passes such a run, so
+    // this is only a note.
     all.notes.extend((has_nodes && !has_crossed).then(|| {
         sentence!(
             "own-values",
@@ -260,7 +261,8 @@ fn judgement(found: Found, model: &str, count: usize) -> Judgement {
     Judgement::new(holds, sentence.with("count", &count).with("model", &model))
 }
 
-/// A sentence with a checker's words as `why`, and with the templates of their parts as `wordings`.
+/// Adds a checker's explanation to a sentence: its text as the value `why`, and the templates of its parts as
+/// `wordings`.
 fn explained(sentence: Sentence, why: &Phrase) -> Sentence {
     let (mut wordings, mut parts) = (Map::new(), vec![why]);
     while let Some(part) = parts.pop() {

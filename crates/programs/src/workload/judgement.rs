@@ -3,7 +3,7 @@
 use super::Verdict;
 use crate::sentence::{Sentence, sentence};
 
-/// More sentences would bury the first.
+/// The most reasons that a verdict lists. More would distract from the first.
 const SENTENCES_MAX: usize = 5;
 
 /// The result of one check or of several.
@@ -22,7 +22,7 @@ impl Judgement {
         Judgement { holds, sentences: vec![reason], notes: Vec::new() }
     }
 
-    /// Fails with these sentences; holds with the other one where there are none.
+    /// Returns a failure with the reasons in `broken`, or a pass with the sentence `held` if there are none.
     pub(super) fn of(broken: Vec<Sentence>, held: Sentence) -> Self {
         Judgement::failure(broken).unwrap_or_else(|| Judgement::new(Some(true), held))
     }
@@ -37,7 +37,7 @@ impl Judgement {
         is_failure.then_some(Judgement { holds: Some(false), sentences, notes: Vec::new() })
     }
 
-    /// Takes in another check. The worse result counts, and only its reasons stay.
+    /// Merges in the result of another check. The worse result counts, and only its reasons stay.
     pub(crate) fn add(&mut self, other: Judgement) {
         let gravity = |holds: Option<bool>| holds.map_or(1, |holds| if holds { 0 } else { 2 });
         if gravity(other.holds) > gravity(self.holds) {
@@ -50,12 +50,12 @@ impl Judgement {
         self.notes.extend(other.notes);
     }
 
-    /// Fails for one more reason, if there is one.
+    /// Makes the result a failure with this reason, if one is given.
     pub(crate) fn fail(&mut self, reason: Option<Sentence>) {
         reason.into_iter().for_each(|reason| self.add(Judgement::new(Some(false), reason)));
     }
 
-    /// Is no pass for want of evidence, if some is missing.
+    /// Makes a pass inconclusive for lack of evidence, if a reason is given.
     pub(crate) fn doubt(&mut self, reason: Option<Sentence>) {
         reason.into_iter().for_each(|reason| self.add(Judgement::new(None, reason)));
     }

@@ -1,4 +1,5 @@
-//! Logs whose entries have offsets: who reads on must meet every entry, in order.
+//! The checks of the Kafka-style log workload: a client that polls successive offsets must see every entry,
+//! in order.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,7 +10,7 @@ use super::{Datum, Judgement, Operation};
 use crate::message::Name;
 use crate::sentence::{Sentence, sentence};
 
-/// An entry of a log, as an operation was told of it.
+/// An entry of a log, as reported in the reply to an operation.
 struct Entry<'a> {
     key: String,
     offset: i64,
@@ -24,7 +25,7 @@ impl Entry<'_> {
     }
 }
 
-/// The text of a key: polls have it as the name of a field.
+/// A log's key as a string, which is how polls use it: as the name of a JSON field.
 fn key_of(key: &Value) -> String {
     key.as_str().map_or_else(|| key.to_string(), str::to_owned)
 }
@@ -82,12 +83,14 @@ impl Ends {
         Ends::of(unseen(operations))
     }
 
-    /// A poll from the beginning of each log. One for all would need a line that many libraries refuse.
+    /// Returns one poll per log, from its beginning. A single poll for all logs would need a longer line than
+    /// many libraries accept.
     pub(crate) fn first_polls(&self) -> Vec<Value> {
         self.0.keys().map(|key| poll(key, 0)).collect()
     }
 
-    /// The poll that reads on after one of these, if that found something and not yet the end.
+    /// Returns the poll that continues after `last`, if that found entries but did not reach the end of the
+    /// log.
     pub(crate) fn next_poll(&self, last: &Operation) -> Option<Value> {
         let (key, from) = last.request["offsets"].as_object()?.iter().next()?;
         let found = items(&last.answer()?.field("msgs")[key]).last()?[0].as_i64()?;
@@ -99,7 +102,7 @@ fn poll(key: &str, from: i64) -> Value {
     json!({ "type": "poll", "offsets": { key: from } })
 }
 
-/// All entries that somebody was told of, by key and offset.
+/// All log entries that any reply reported, by key and offset.
 type Known<'a> = BTreeMap<(&'a str, i64), &'a Entry<'a>>;
 
 /// Finds offsets with two messages, and messages that are there more often than they were sent.
@@ -180,7 +183,8 @@ fn disorder(found: &[Entry], known: &Known) -> Option<Sentence> {
     None
 }
 
-/// True if nodes were polled for logs that others write, and none answered: each log has its leader.
+/// True if each log seems to have its own leader: nodes were polled for logs that other nodes write, and none
+/// answered.
 fn has_leaders(operations: &[Operation], sent: &[Entry]) -> bool {
     let mut takers: BTreeMap<&str, BTreeSet<&Name>> = BTreeMap::new();
     for entry in sent {

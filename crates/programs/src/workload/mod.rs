@@ -1,4 +1,4 @@
-//! Workloads: what clients ask of the programs, and what they must be told.
+//! Workloads: the requests that clients send to the programs, and the replies that are correct.
 
 mod agreement;
 mod evidence;
@@ -79,7 +79,7 @@ workloads! {
     GSet "g-set" ["add"("element"); "read"() -> "value"];
     /// Every node comes to know the sum.
     GCounter "g-counter" ["add"("delta"); "read"() -> "value"];
-    /// The same, where things are taken away, too.
+    /// A counter that can also be decremented. Every node comes to know the sum.
     PnCounter "pn-counter" ["add"("delta"); "read"() -> "value"];
     /// A linearizable key-value store.
     LinKv "lin-kv" ["read"("key") -> "value"; "write"("key", "value"); "cas"("key", "from", "to")];
@@ -109,11 +109,11 @@ pub struct Operation {
     pub returned: Option<u64>,
     /// The answer.
     pub outcome: Outcome,
-    /// True if it was asked after all had healed, to see whether nodes agree.
+    /// True if the request was sent after all faults were healed, to see whether nodes agree.
     pub is_final: bool,
 }
 
-/// The answer that a client was told.
+/// The outcome of a request, as its client saw it.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Outcome {
     /// It happened.
@@ -141,18 +141,18 @@ impl Operation {
         }
     }
 
-    /// True if it is no request by which nodes are made ready.
+    /// True unless this is a setup request, which prepares a node for the workload.
     pub(crate) fn is_of_workload(&self) -> bool {
         !matches!(self.kind(), "init" | "topology")
     }
 
-    /// True if the client was told what it wanted to know, be it that there is no such key.
+    /// True if the client got a useful reply, which includes the error that the key does not exist.
     pub(crate) fn is_answered(&self) -> bool {
         let has_key = !self.request["key"].is_null();
         self.answer().is_some() || has_key && self.outcome == Outcome::Failed(NO_SUCH_KEY)
     }
 
-    /// A sentence with the request's `client`, `node` and `kind`, and its time as `at`.
+    /// Adds the request's `client`, `node` and `kind` to a sentence's values, and its time as `at`.
     pub(crate) fn named_in(&self, sentence: Sentence) -> Sentence {
         let sentence = sentence.with("client", &self.client).with("node", &self.node);
         sentence.with("kind", &self.kind()).with("at", &(self.called / 1000))
@@ -195,7 +195,7 @@ impl Datum {
 
 impl fmt::Display for Datum {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        /// Longer texts are cut, and put in quotes.
+        /// The length in bytes beyond which a text is truncated and put in quotes.
         const BYTES_MAX: usize = 100;
         match self {
             Datum::Whole(number) => number.fmt(f),
@@ -214,7 +214,7 @@ impl Workload {
     /// The clients' requests and answers, as lines of JSON for `history`.
     ///
     /// # Errors
-    /// That no consistency model speaks of this workload.
+    /// No consistency model applies to this workload.
     pub fn history(self, operations: &[Operation]) -> Result<String, String> {
         judged::written(self, operations).ok_or_else(|| {
             format!("--history: {} writes no history; use --record instead", self.name())
@@ -242,10 +242,10 @@ impl Workload {
         self.request("txn").is_some()
     }
 
-    /// The requests that each node is asked after all has healed: what it knows then, and that it answers at
-    /// all. Of a store they read what clients have written.
+    /// The final requests that each node gets after all faults are healed. They show its state, and that it
+    /// still answers. For a store, they read keys that clients have written.
     pub(crate) fn last_requests(self, operations: &[Operation]) -> Vec<Value> {
-        /// More would take long, and show no more.
+        /// The most keys that the final requests read. More would take long, and reveal nothing new.
         const KEYS_MAX: usize = 5;
         fn latest<'a>(all: impl DoubleEndedIterator<Item = &'a Value>) -> Vec<&'a Value> {
             let mut keys = Vec::new();
@@ -260,7 +260,7 @@ impl Workload {
             Workload::Echo => vec![json!({ "type": "echo", "echo": "the end" })],
             Workload::UniqueIds => vec![json!({ "type": "generate" })],
             Workload::LinKv => {
-                // Keys that were written show most.
+                // Prefer keys that were written, since reading them reveals the most.
                 let written =
                     operations.iter().filter(|one| one.kind() != "read" && one.answer().is_some());
                 let keys = latest(operations.iter().chain(written).map(|one| &one.request["key"]));
@@ -277,8 +277,8 @@ impl Workload {
         }
     }
 
-    /// The verdict on what clients were told. `model` is a consistency model, or several with commas between
-    /// them, where another than the usual one is asked for. Without evidence there is no pass.
+    /// Checks the replies that clients received. `model` overrides the workload's default consistency model,
+    /// and may be a comma-separated list. A run without enough evidence does not pass.
     ///
     /// # Errors
     /// The problem with the model.
@@ -286,7 +286,7 @@ impl Workload {
         Ok(self.judgement(operations.to_vec(), model)?.verdict())
     }
 
-    /// The same, with notes, in sentences that can be translated.
+    /// Like `judge`, but the result has notes, and its sentences can be translated.
     pub(crate) fn judgement(
         self,
         operations: Vec<Operation>,

@@ -1,4 +1,5 @@
-//! The reads of transactions that are wrong at every level of isolation, and those that show something.
+//! Finds transactional reads that are wrong at every isolation level, and reads that show that transactions
+//! interacted.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +10,7 @@ use super::{Datum, Operation, Workload};
 use crate::message::{Name, shortened};
 use crate::sentence::{Sentence, sentence};
 
-/// The result of a look at each read alone.
+/// The result of checking each read on its own.
 #[derive(Default)]
 pub(super) struct Reads {
     /// Reads of values that nobody wrote, and reads that miss a write of their own transaction.
@@ -41,7 +42,8 @@ impl Reads {
                 let (key, value) = (Datum::of(&step[1]), &step[2]);
                 let own = own.entry(key.clone()).or_default();
                 if let Some((_, value)) = write(step) {
-                    // In a register it takes the place of the earlier ones.
+                    // A write to a register replaces the transaction's earlier writes, whereas appends to a
+                    // list accumulate.
                     own.retain(|_| is_list);
                     own.push(value);
                     continue;

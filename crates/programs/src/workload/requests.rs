@@ -1,4 +1,4 @@
-//! The requests that clients send by themselves.
+//! Generates the random requests that clients send automatically.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,7 @@ use crate::message::{Body, Name};
 pub struct Keys {
     /// The number of keys that are in use at once.
     pub count: u64,
-    /// After so many writes a key gives way to a new one, so that lists and logs stay short.
+    /// The number of writes after which a key is replaced by a new one, so that lists and logs stay short.
     pub writes: u64,
     /// The most steps of a transaction.
     pub steps: u64,
@@ -56,7 +56,7 @@ pub struct Requests {
     in_use: Vec<Key>,
     /// The number of keys that have been in use.
     used: u64,
-    /// Of a log, the offset from which each client reads on.
+    /// The offset from which each client next polls each log.
     offsets: BTreeMap<(Name, String), u64>,
 }
 
@@ -72,19 +72,19 @@ impl Requests {
         Requests { workload, seed, draws: 0, values: 0, keys, in_use, used, offsets }
     }
 
-    /// A number below `below`.
+    /// Returns a random number less than `below`.
     pub fn draw(&mut self, below: u64) -> u64 {
         self.draws += 1;
         draw(self.seed, Purpose::Workload, [self.draws, 0, 0]) % below.max(1)
     }
 
-    /// A new value. They begin at 0, which some programs take for none.
+    /// Returns an unused value. Values begin at 0, which some programs mistake for a missing value.
     fn fresh(&mut self) -> u64 {
         self.values += 1;
         self.values - 1
     }
 
-    /// The place of a key among those in use.
+    /// Picks a random index among the keys in use.
     fn place(&mut self) -> usize {
         let place = match self.keys.is_skewed {
             true => u64::from(self.draw(u64::MAX).trailing_zeros()) % self.keys.count,
@@ -98,7 +98,8 @@ impl Requests {
         self.in_use[place].name
     }
 
-    /// A key for a write, which it counts. The count is the value: other keys get the same ones.
+    /// Picks a key to write and increments its write count. The count is the value to write, so different
+    /// keys get the same values.
     fn key_to_write(&mut self) -> Key {
         let place = self.place();
         if self.in_use[place].writes >= self.keys.writes {
@@ -122,7 +123,7 @@ impl Requests {
             }
             Workload::Broadcast => json!({ "type": "broadcast", "message": self.fresh() }),
             Workload::GSet => json!({ "type": "add", "element": self.fresh() }),
-            // Seldom 0: it hides a stale read.
+            // The delta is rarely 0, because adding 0 would hide a stale read.
             Workload::GCounter => json!({ "type": "add", "delta": self.draw(21).div_ceil(4) }),
             Workload::PnCounter => json!({ "type": "add", "delta": self.draw(11) as i64 - 5 }),
             Workload::LinKv => self.next_of_store(),
@@ -141,7 +142,7 @@ impl Requests {
         if kind == 1 {
             return json!({ "type": "write", "key": name, "value": writes - 1 });
         }
-        // Some must succeed and some must not.
+        // Some `cas` requests must succeed and some must fail.
         let from = value.filter(|_| self.draw(2) == 0).unwrap_or_else(|| self.draw(writes));
         json!({ "type": "cas", "key": name, "from": from, "to": writes - 1 })
     }
@@ -184,7 +185,7 @@ impl Requests {
         }
     }
 
-    /// Takes notice of an answer: a client of a log reads on where it was.
+    /// Records a reply, so that a client of a log continues polling where it left off.
     pub fn answered(&mut self, client: &Name, answer: &Body) {
         for (key, entries) in answer.field("msgs").as_object().into_iter().flatten() {
             let last = entries.as_array().and_then(|entries| entries.last()?.get(0)?.as_u64());
@@ -194,7 +195,7 @@ impl Requests {
         }
     }
 
-    /// Takes notice of a request that succeeded: its value is likely to be there still.
+    /// Records the value of a successful request, since its key probably still holds that value.
     pub(crate) fn succeeded(&mut self, request: &Value) {
         let Some(value) = request["value"].as_u64().or(request["to"].as_u64()) else { return };
         if let Some(key) = self.in_use.iter_mut().find(|key| request["key"] == key.name) {

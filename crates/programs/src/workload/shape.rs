@@ -1,4 +1,5 @@
-//! The shape of answers, by Maelstrom's schemas. There, `null` counts as an empty list, but as no empty map.
+//! Validates replies against Maelstrom's schemas, in which `null` counts as an empty list, but not as an
+//! empty map.
 
 use serde_json::Value;
 
@@ -24,7 +25,7 @@ fn is_log(entries: &Value) -> bool {
     is_list(entries) && items(entries).iter().all(is_entry)
 }
 
-/// True if a step of an answer is the one that was asked, with what a read found.
+/// True if a transaction step in a reply matches the requested step, with the result filled in for a read.
 fn is_step(workload: Workload, asked: &Value, told: &Value) -> bool {
     let [kind, key, value] = items(told) else { return false };
     let has_value = match asked[0] == "r" {
@@ -35,7 +36,7 @@ fn is_step(workload: Workload, asked: &Value, told: &Value) -> bool {
 }
 
 impl Workload {
-    /// What is wrong with an answer that tells of success. The sentence lacks `node` and `client`.
+    /// Describes what is malformed in a success reply, if anything. The caller fills in `node` and `client`.
     pub(crate) fn malformed(self, request: &Value, answer: &Body) -> Option<Sentence> {
         let kind = request["type"].as_str()?;
         let field = self.request(kind)?.answer?;
@@ -86,7 +87,8 @@ impl Workload {
         })
     }
 
-    /// A field of an answer that Maelstrom refuses, though no check reads it. The sentence lacks `node`.
+    /// Describes an extra field in a reply, which Maelstrom rejects although no check reads it. The caller
+    /// fills in `node`.
     pub(crate) fn surplus(self, kind: &str, answer: &Body) -> Option<Sentence> {
         let own = if kind == "topology" { None } else { self.request(kind)?.answer };
         let is_allowed = |name: &str| match name {

@@ -6,7 +6,7 @@ use super::{Judgement, Operation};
 use crate::message::{Body, shortened};
 use crate::sentence::sentence;
 
-/// Every request has an answer that repeats it.
+/// Checks that every echo request got a reply that repeats it.
 pub(super) fn echo(operations: &[Operation]) -> Judgement {
     let wrong = |one: &Operation| {
         let sentence = match one.answer().map(|answer| answer.field("echo")) {
@@ -38,14 +38,14 @@ pub(super) fn echo(operations: &[Operation]) -> Judgement {
 
 /// An id, without the spacing and the order of fields in which it was written.
 fn id_of(answer: &Body) -> Option<String> {
-    /// A number with more digits may lose some when it is read.
+    /// The most digits that a number can have without the risk of losing precision when it is parsed.
     const DIGITS_MAX: usize = 15;
     let written = answer.field_text("id")?;
     let is_exact = written.split(|c: char| !c.is_ascii_digit()).all(|run| run.len() <= DIGITS_MAX);
     Some(if is_exact { answer.field("id").to_string() } else { written })
 }
 
-/// No id is given twice.
+/// Checks that no id was generated twice.
 pub(super) fn unique_ids(operations: &[Operation]) -> Judgement {
     let mut given: BTreeMap<String, &Operation> = BTreeMap::new();
     let mut wrong = Vec::new();

@@ -15,8 +15,8 @@ use crate::statement::{Action, Command};
 use crate::store::{TransactionId, Transactions, Version};
 use crate::value::Key;
 
-/// A change that matters to a statement of another transaction.
-/// A transaction is named by its first statement.
+/// A change that affects a statement of another transaction. Transactions are identified by their first
+/// statement.
 #[derive(Debug)]
 pub(super) struct Dependency {
     pub statement: usize,
@@ -35,7 +35,7 @@ pub(super) struct Dependency {
 #[derive(Default)]
 pub(super) struct Dependencies {
     pub all: Vec<Dependency>,
-    /// The first query whose reply needs an uncommitted version.
+    /// The first query whose reply can be explained only by an uncommitted row version.
     pub dirty_read: Option<usize>,
 }
 
@@ -60,7 +60,8 @@ impl Execution {
             versions.iter().rposition(is_seen).map_or(0, |last| last + 1)
         };
         let locks = search.data.locking().is_some() || self.has_waited;
-        // PostgreSQL moves on to the newest version only if the snapshot's version matches.
+        // PostgreSQL moves on to a row's newest version only if the version in its snapshot matches the
+        // condition.
         let finds_row = search.scope.database.is_mysql()
             || matches!(search.data.action, Action::Insert(_))
             || versions[..count(self.snapshot)].last().is_some_and(|it| search.matches(it));
@@ -118,12 +119,13 @@ fn committed_versions(server: &Server, table: usize) -> BTreeMap<Key, Vec<Versio
 }
 
 impl Dependencies {
-    /// Empty for a run beyond [`NAMING_WORK_MAX`].
+    /// Computes the dependencies of a run. The result is empty if the run exceeds [`NAMING_WORK_MAX`].
     pub fn of(run: &Run) -> Dependencies {
         let server = run.server();
         let connections = 0..run.script().connections().len();
         let units = connections.flat_map(|it| server.committed_transactions(it));
-        // Transactions that share a value count as one, as in the search for a serial order.
+        // Transactions between which the client carries a value count as one, as in the search for a serial
+        // order.
         let mut first_statements = BTreeMap::new();
         let mut statements = Vec::new();
         for unit in units {
@@ -162,8 +164,8 @@ impl Dependencies {
         let search = Search { data, table: &script.tables[table], scope };
         let rows = committed_versions(server, table);
         let seen = Vec::from_iter(rows.values().map(|versions| execution.seen(&search, versions)));
-        // With a writer, the rows that the statement would find if it saw that writer's changes instead of
-        // missing them, or the reverse.
+        // Computes the rows that the statement finds. If `toggled` is given, the visibility of that
+        // transaction's changes is inverted: those that were missed count as seen, and vice versa.
         let found_with = |toggled: Option<TransactionId>| {
             search.found(rows.iter().zip(&seen).filter_map(|((key, versions), &seen)| {
                 let index = versions.iter().position(|it| Some(it.writer) == toggled);

@@ -17,13 +17,14 @@ pub(crate) use self::search::Search;
 use crate::run::Run;
 use crate::wording::names;
 
-/// The way in which a run differs from all serial orders. Of several, the first in this list is named.
+/// The way in which a run differs from all serial orders. If several apply, the first in this list is
+/// reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Anomaly {
     /// A transaction has overwritten a change that its query had missed.
     LostUpdate,
-    /// A row has entered or left a condition, and only some of a transaction's statements saw that.
+    /// A row has begun or ceased to match a condition, and only some of a transaction's statements saw that.
     Phantom,
     /// Two queries of a transaction have returned different versions of one row.
     NonRepeatableRead,
@@ -80,8 +81,9 @@ fn cycle(missed: &Dependency, other: &Dependency, on_row: &[&Dependency]) -> Opt
     })
 }
 
-/// The cycle whose anomaly comes first. To avoid comparing all pairs, each missed change meets the
-/// dependencies on its own row, and one seen and one missed change of the same two transactions.
+/// Finds the cycle whose anomaly comes first in `Anomaly`. To avoid comparing all pairs, each missed change
+/// is compared only with the dependencies on its own row, and with one seen and one missed change between the
+/// same two transactions.
 fn first_cycle(all: &[Dependency]) -> Option<(Anomaly, &Dependency, &Dependency)> {
     let (mut by_row, mut firsts) = (BTreeMap::<_, Vec<&Dependency>>::new(), BTreeMap::new());
     for it in all {
@@ -99,8 +101,8 @@ fn first_cycle(all: &[Dependency]) -> Option<(Anomaly, &Dependency, &Dependency)
 }
 
 impl Run {
-    /// The anomaly, and a sentence with its steps. Meant for a run without a serial order: in other runs,
-    /// equal values may make a cycle harmless.
+    /// Returns the run's anomaly, and a sentence that describes the steps involved. Meant for a run without a
+    /// serial order: in other runs, equal values may make a cycle harmless.
     pub(crate) fn anomaly(&self) -> Option<(Anomaly, Phrase)> {
         let Dependencies { all, dirty_read } = Dependencies::of(self);
         let name = |statement| names(self.script(), &[self.server.connection_of(statement)]);

@@ -21,7 +21,8 @@ pub(super) enum Effect {
     Changes,
 }
 
-/// A statement that looks for rows. An `INSERT` looks for those with its unique keys.
+/// A statement that searches for rows. An `INSERT` searches for rows that have the same unique keys as its
+/// new rows.
 pub(crate) struct Search<'a> {
     pub data: &'a Data,
     pub table: &'a Table,
@@ -71,7 +72,8 @@ impl Search<'_> {
         }
     }
 
-    /// `None` if the statement cannot tell the two versions apart.
+    /// How the change from `old` to `new` affects the statement; `None` if it cannot tell the two versions
+    /// apart.
     pub(super) fn effect(&self, old: Option<&Version>, new: &Version) -> Option<Effect> {
         match (old.filter(|it| self.matches(it)), self.matches(new)) {
             (Some(old), true) => {

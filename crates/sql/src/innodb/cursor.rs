@@ -79,7 +79,8 @@ impl Search<'_> {
         self.index().is_unique && range.equal_prefix().is_some_and(is_whole)
     }
 
-    /// MySQL reads equal keys forwards, unless the order also depends on the appended primary key.
+    /// True if the range is scanned backwards. MySQL reads equal keys forwards, unless the order also depends
+    /// on the appended primary key.
     fn is_backward(&self, range: &Range) -> bool {
         let is_forward =
             range.equal_prefix().is_some() && !self.is_lookup() && !self.plan.sorts_by_appended_key;
@@ -112,7 +113,8 @@ impl Search<'_> {
         Ok(true)
     }
 
-    /// MySQL reads the one row of a unique key while it plans a `SELECT`, and never unlocks that row.
+    /// True for a `SELECT` of one row by a unique key. MySQL reads that row during planning, and never
+    /// unlocks it.
     fn is_constant_lookup(&self) -> bool {
         self.is_lookup() && self.is_unique(&self.plan.ranges[0])
     }
@@ -206,7 +208,8 @@ impl InnoDb {
         let is_clustered_forward = search.is_clustered() && !is_backward;
         let is_exact =
             range.equal_prefix().is_some() && (!is_backward || is_first && search.is_lookup());
-        // In these two cases InnoDB knows the end of the range before it locks the record.
+        // In an equality search, or a forward scan of the clustered index with gap locks, InnoDB detects the
+        // end of the range before it locks the record.
         if !is_inside && (is_exact || is_clustered_forward && search.locks_gaps()) {
             let last = self.records(index).previous(&target);
             let ended_exactly = !is_exact
@@ -264,7 +267,8 @@ impl InnoDb {
         Ok(Visit { matching: is_match.then_some(row), ends_range: is_unique || !is_inside })
     }
 
-    /// The row of an index record. A shared read that needs no other column leaves the row unlocked.
+    /// Fetches the row of an index record. A shared read that needs no column outside the index leaves the
+    /// row unlocked.
     fn fetch_row(
         &mut self,
         search: &Search<'_>,
@@ -287,7 +291,7 @@ impl InnoDb {
         Ok(self.records(index).newest(&key).filter(|it| !it.is_deleted).map(|it| it.row.clone()))
     }
 
-    /// Below repeatable read, a row that does not match loses the locks that it got without waiting.
+    /// Below repeatable read, releases the locks on a non-matching row that the scan got without waiting.
     fn unlock_unmatched(&mut self, search: &Search<'_>, new_locks: &[(Claim, Target)]) {
         if !search.locks_gaps() {
             new_locks.iter().for_each(|(claim, target)| self.locks.release(*claim, target));

@@ -26,13 +26,14 @@ pub(super) struct Inserting {
 enum Phase {
     #[default]
     Starting,
-    /// `savepoint` and `next_value` are the state to which a duplicate returns.
+    /// The row is being added to the indexes. `savepoint` and `next_value` are the state to restore on a
+    /// duplicate key.
     Adding {
         change: Change,
         savepoint: usize,
         next_value: i128,
     },
-    /// An upsert locks the row that has its key.
+    /// An upsert is locking the existing row that has the same key.
     Locking {
         proposed: Row,
         existing: Key,

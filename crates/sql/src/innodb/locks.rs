@@ -26,28 +26,31 @@ pub(super) struct Claim {
     pub extent: Extent,
 }
 
-/// A transaction's locks of one type on one page. Their number counts in the choice of a victim.
+/// A transaction's locks of one type on one page. The number of such entries counts in the choice of a
+/// deadlock victim.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Entry {
     pub claim: Claim,
     pub targets: BTreeSet<Target>,
-    /// For a waiting lock. InnoDB remembers only one blocker, so some deadlocks appear late.
+    /// The transaction that a waiting lock waits for. InnoDB remembers only one blocker, so some deadlocks
+    /// are detected late.
     pub blocker: Option<TransactionId>,
 }
 
 /// The answer to a request for a lock.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Availability {
-    /// The transaction already has the lock, or the record's part of it.
+    /// The transaction already holds the lock, or at least the record part of a next-key lock.
     Held,
-    /// `overtakes` is true if the request passes a waiter that this transaction blocks anyway.
+    /// The lock can be granted. `overtakes` is true if the request passes a waiter that this transaction
+    /// blocks anyway.
     Free {
         overtakes: bool,
     },
     BlockedBy(TransactionId),
 }
 
-/// Granted locks come first, from the newest; then waiting locks, from the oldest.
+/// InnoDB's lock table. Granted locks come first, newest first; then waiting locks, oldest first.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct LockTable {
     pub entries: Vec<Entry>,
@@ -101,7 +104,8 @@ impl LockTable {
         granted.map(|entry| entry.claim).find(covers).map(|held| held.extent)
     }
 
-    /// Checks a request. If the transaction has only the record of a next-key lock, this adds the gap.
+    /// Checks whether a lock can be granted. If a next-key lock is requested and the transaction holds only
+    /// the record lock, this grants the gap lock.
     pub fn request(&mut self, claim: Claim, target: &Target) -> Availability {
         let is_next_key = claim.extent == Extent::NextKey && *target != Target::Supremum;
         let needed = if is_next_key { claim.with(Extent::Record) } else { claim };

@@ -24,7 +24,7 @@ use crate::value::{Key, Row};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct InnoDb {
-    /// By table, then by index.
+    /// The records of every index, by table and then by index.
     indexes: Vec<Vec<Records>>,
     /// The next generated value of each column, by table.
     counters: Vec<Vec<Option<i128>>>,
@@ -39,14 +39,15 @@ pub(crate) struct InnoDb {
 struct Active {
     /// True at repeatable read and serializable.
     locks_gaps: bool,
-    /// True during a statement that has checked a unique key. Its locks outlive their records at any level.
+    /// True during a statement that has checked a unique key. At any isolation level, its locks survive the
+    /// removal of their records.
     has_checked_key: bool,
     view: Option<Transactions>,
     /// The records to which the transaction has added a version.
     undo: Vec<(IndexId, Key)>,
     /// The length of `undo` when the current statement began.
     savepoint: usize,
-    /// Intention locks on tables. They block nothing here, but count in the choice of a victim.
+    /// Intention locks on tables. They block nothing here, but count in the choice of a deadlock victim.
     intentions: Vec<(usize, Mode)>,
     scanning: Option<Scanning>,
     inserting: Option<Inserting>,
@@ -168,7 +169,7 @@ impl InnoDb {
         self.locks.merge_gap(index, (&removed, &next), inherits);
     }
 
-    /// The deleted records of a table whose deletion every snapshot contains.
+    /// The deleted records of a table that can be purged, because every snapshot already sees their deletion.
     fn purgeable(&self, table: usize) -> impl Iterator<Item = (IndexId, &Key)> {
         let is_obsolete = |version: &Version| {
             let mut views = self.active.values().filter_map(|it| it.view).chain([self.committed]);
@@ -268,7 +269,8 @@ impl Store for InnoDb {
         Vec::from_iter(self.locks.blocker(id))
     }
 
-    /// The transaction with the fewest written rows and lock entries; among equals, the last waiter.
+    /// Chooses the deadlock victim: the transaction with the fewest written rows and lock entries; among
+    /// equals, the last to wait.
     fn victim(&self, cycle: &[TransactionId]) -> TransactionId {
         let weight = |id: &TransactionId| {
             let entries =

@@ -24,7 +24,7 @@ impl Records {
         self.0.get(key)?.iter().rfind(|version| writers.contains(version.writer))
     }
 
-    /// The row as `writers` left it.
+    /// The row as it appears in a snapshot that sees only the transactions in `writers`.
     pub fn row(&self, key: &Key, writers: Transactions) -> Option<Row> {
         self.version(key, writers).filter(|it| !it.is_deleted).map(|version| version.row.clone())
     }
@@ -42,7 +42,7 @@ impl Records {
         self.keys().zip(self.keys().skip(1)).any(|(key, next)| key[..parts] == next[..parts])
     }
 
-    /// The first record after an edge.
+    /// The first record after the key range boundary `edge`.
     pub(crate) fn first_after(&self, edge: &Edge) -> Target {
         let from: (_, std::ops::Bound<&[KeyPart]>) = (Included(&edge.prefix[..]), Unbounded);
         let mut keys = self.0.range::<[KeyPart], _>(from).map(|(key, _)| key);

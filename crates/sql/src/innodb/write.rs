@@ -30,7 +30,8 @@ impl Change {
         Change { old, new, index: 0, is_old_deleted: false }
     }
 
-    /// `None` if the assignments leave the row as it is; MySQL then writes nothing.
+    /// Prepares the update of a row. `None` if the assignments leave the row as it is; MySQL then writes
+    /// nothing.
     pub fn update(
         request: Request<'_>,
         table: &Table,
@@ -129,7 +130,8 @@ impl InnoDb {
         Ok(())
     }
 
-    /// Locks the records with the row's unique key, even the deleted ones, and at every level.
+    /// Looks for a duplicate of the row's unique key. Locks the records with that key, even deleted ones, at
+    /// every isolation level.
     fn find_duplicate(
         &mut self,
         table: &Table,

@@ -1,4 +1,4 @@
-//! The keys that statements name, and that no row has in any order.
+//! Finds the keys that locking statements search for, but that no row has in any order of the statements.
 //!
 //! Such a statement locks no row here, but would on the user's server. A pass then says little.
 
@@ -11,7 +11,7 @@ use crate::script::Script;
 use crate::server::Server;
 use crate::value::{KeyPart, Row};
 
-/// A statement, and the values that its condition gives to some columns.
+/// A key that a statement searches for: the values that its condition requires of some columns.
 struct Wanted {
     statement: usize,
     table: usize,
@@ -35,7 +35,8 @@ impl MissingKeys {
             let columns = table.visible_columns().filter(is_key).collect();
             let variables = start.variables(statement);
             let analysis = Analysis { table, scope: start.scope(statement, &variables), columns };
-            // A value that a client has read is the key of some row.
+            // Skip conditions on values that the client has read, since such a value is the key of an
+            // existing row.
             let is_known = |it: &&Expression| {
                 !it.any(&|part| matches!(part, Expression::Variable(_) | Expression::Now { .. }))
             };
@@ -49,7 +50,7 @@ impl MissingKeys {
         MissingKeys(wanted)
     }
 
-    /// Forgets the keys that this server has, committed or not.
+    /// Removes from the missing keys those that exist on this server, committed or not.
     pub fn look_in(&mut self, server: &Server) {
         let mut tables = Vec::from_iter(self.0.iter().map(|it| it.table));
         tables.sort_unstable();
@@ -66,7 +67,7 @@ impl MissingKeys {
         }
     }
 
-    /// The request for the first missing row.
+    /// A message that asks the user to insert the first missing row.
     pub fn request(&self, script: &Script) -> Option<Phrase> {
         let Wanted { statement, table, key } = self.0.first()?;
         let (statement, table) = (&script.statements[*statement], &script.tables[*table]);
@@ -96,7 +97,8 @@ impl MissingKeys {
     }
 }
 
-/// The equalities of a region. If they include a unique key, the others only test the row that it names.
+/// Reduces a region to its equalities. If they include a unique key, only that is kept, since the others
+/// merely test the row that it identifies.
 fn key_of(table: &Table, mut region: Region) -> Region {
     region.retain(|_, range| range.equal_prefix().is_some_and(|it| it != [KeyPart::Null]));
     let mut unique =

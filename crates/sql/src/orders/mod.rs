@@ -17,7 +17,7 @@ use crate::limits::{CONNECTIONS_MAX, ORDERS_MAX, SAMPLES, STATES_MAX};
 use crate::refusal::Refusal;
 use crate::run::{Outcomes, Run};
 
-/// A search that can be advanced in slices.
+/// A search through all statement orders, which can be advanced incrementally.
 pub struct OrderSearch {
     start: Run,
     phase: Phase,
@@ -27,13 +27,13 @@ pub struct OrderSearch {
 
 enum Phase {
     Searching(Box<Stage>),
-    /// There are too many orders. So many of them have been tried at random.
+    /// There are too many orders to try all. The value is the number tried at random so far.
     Sampling(u64),
     Done,
 }
 
 impl OrderSearch {
-    /// `start` is a run without steps.
+    /// Creates a search from `start`, a run in which no step has been taken.
     pub fn new(start: Run) -> OrderSearch {
         let (tally, keys) =
             (Tally::new(&start, is_too_large(&start)), MissingKeys::new(start.server()));
@@ -44,7 +44,7 @@ impl OrderSearch {
         OrderSearch { start, phase, tally, keys }
     }
 
-    /// Expands up to so many states. Returns the tally once the search has ended.
+    /// Expands at most `states` states. Returns the tally once the search has ended.
     ///
     /// # Errors
     /// The reason why the model cannot run one of the orders.
@@ -89,7 +89,7 @@ impl OrderSearch {
     }
 }
 
-/// The written order for the seed 0, and a random one for any other.
+/// Returns an order of the steps: the script's written order for seed 0, and a random one for any other seed.
 fn sample(start: &Run, seed: u64) -> Vec<usize> {
     let mut order = Vec::from_iter(start.script().written_order());
     for last in (1..order.len()).filter(|_| seed > 0) {
@@ -99,7 +99,7 @@ fn sample(start: &Run, seed: u64) -> Vec<usize> {
     order
 }
 
-/// True if the numbers of steps alone exceed a limit.
+/// True if the connections have so many steps that the search is certain to exceed a limit.
 fn is_too_large(start: &Run) -> bool {
     let mut taken = [0; CONNECTIONS_MAX];
     let mut orders: u128 = 1;

@@ -1,8 +1,9 @@
-//! A breadth-first search through every order, with one latitude for the server.
+//! A breadth-first search through every order of the statements, at one `Latitude` (level of server
+//! nondeterminism).
 //!
 //! All runs of a layer have the same number of steps, so only two layers exist at a time. To count the
-//! orders, the first stage also follows the set of runs that each prefix of an order leads to. Prefixes
-//! with equal sets share an entry, whose number of orders is the sum of theirs.
+//! orders, the first stage also follows the set of runs that each prefix of an order leads to. Prefixes with
+//! equal sets share an entry, whose number of orders is the sum of theirs.
 
 use std::collections::BTreeMap;
 
@@ -20,9 +21,10 @@ pub(super) struct Stage {
     pub latitude: Latitude,
     layer: Vec<Run>,
     prefixes: Vec<Prefixes>,
-    /// For each expanded run of `layer` and each connection, the runs of `next` after that one's step.
+    /// For each expanded run of `layer` and each connection, the indexes in `next` of the runs after that
+    /// connection's step.
     successors: Vec<[Vec<usize>; CONNECTIONS_MAX]>,
-    /// The facts of each expanded run, in the last layer.
+    /// The `Facts` of each expanded run. Filled only in the last layer, where the runs are complete.
     facts: Vec<Facts>,
     next: Vec<Run>,
     /// The position in `next` of each server's hash.
@@ -34,7 +36,7 @@ pub(super) struct Stage {
 struct Prefixes {
     runs: Vec<usize>,
     count: u64,
-    /// The prefix with the fewest statements that queue, and their number.
+    /// The prefix in which the fewest statements queue behind a busy connection, preceded by that number.
     clearest: (usize, Vec<usize>),
 }
 
@@ -62,7 +64,8 @@ impl Stage {
         let connections = 0..run.script().connections().len();
         let mut ready = Vec::from_iter(connections.filter(|&it| run.next_statement(it).is_some()));
         let is_idle = |connection: &usize| !run.server().is_busy(*connection);
-        // A statement that queues has the effect of one that is typed later. Only the count needs both.
+        // Queueing a statement on a busy connection has the same effect as sending it later. Only the first
+        // stage, which counts orders, needs both.
         if self.latitude > Latitude::Usual && ready.iter().any(is_idle) {
             ready.retain(is_idle);
         }

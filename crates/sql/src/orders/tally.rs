@@ -9,30 +9,32 @@ use crate::run::{Outcomes, Run};
 use crate::serial::Serial;
 use crate::verdict::Facts;
 
-/// The orders that have some property in at least one of their outcomes.
+/// The statement orders for which at least one outcome has a given property, such as a deadlock.
 #[derive(Clone, Debug, Default)]
 pub struct Class {
     /// The number of such orders; 1 if only the example is known.
     pub count: u64,
-    /// The clearest such run.
+    /// The simplest run that has the property.
     pub example: Option<Run>,
 }
 
-/// The orders that the search has followed to their end.
+/// The counts and examples of the statement orders that the search has run to their end.
 #[derive(Clone, Debug)]
 pub struct Tally {
     start: Run,
     /// The number of orders; 0 if there are too many.
     pub orders: u64,
-    /// A transaction is the victim of a deadlock.
+    /// The orders in which a transaction is the victim of a deadlock.
     pub deadlock: Class,
-    /// No serial order gives the result.
+    /// The orders with a result that no serial order gives.
     pub not_serializable: Class,
-    /// Neither of the above, with the server's usual choices.
+    /// The orders that neither deadlock nor violate serializability, with the server's usual choices.
     pub safe: Class,
-    /// A statement fails, but not by a deadlock. This is no fault: the client can retry or give up.
+    /// The orders in which a statement fails, but not by a deadlock. This is no violation: the client can
+    /// retry or give up.
     pub error: Class,
-    /// A transaction does not end, so its replies are not compared with a serial order.
+    /// The orders in which a transaction does not end, so that its replies are not compared with a serial
+    /// order.
     pub unfinished: Class,
     /// The number of orders in which a committed statement changes or locks a row.
     working: u64,
@@ -40,9 +42,10 @@ pub struct Tally {
     pub is_counted: bool,
     /// True if a limit has cut off orders, outcomes or serial orders.
     pub is_cut: bool,
-    /// The request for a row that a statement names, and that exists in no order.
+    /// A message that asks the user to insert a row which a statement searches for, and which exists in no
+    /// order.
     pub(super) missing_row: Option<Phrase>,
-    /// The number of statements that queue in the example of `safe`.
+    /// The number of statements that queue behind a busy connection in the example run of `safe`.
     safe_queued: usize,
 }
 
@@ -78,7 +81,8 @@ impl Tally {
         }
     }
 
-    /// Counts orders with the same outcomes. `order` is one of them, in which so many statements queue.
+    /// Counts `orders` orders that have the same outcomes. `order` is one of them, in which `queued`
+    /// statements queue behind a busy connection.
     pub(super) fn add_orders(
         &mut self,
         outcomes: &[(&Run, &Facts)],
@@ -98,14 +102,15 @@ impl Tally {
         }
         self.safe.count += orders;
         if *queued < self.safe_queued {
-            // The runs above may have been reached through another order, which has other outcomes too.
+            // The runs in `outcomes` may have been reached through another order with further outcomes, so
+            // `order` is replayed.
             let own = Outcomes::of(self.start.clone(), order.iter().copied(), Latitude::Usual)?;
             (self.safe.example, self.safe_queued) = (Some(own.likeliest().clone()), *queued);
         }
         Ok(())
     }
 
-    /// Looks at a whole run whose order is not counted.
+    /// Considers a complete run as an example, without counting its order.
     pub(super) fn add_example(&mut self, run: &Run) {
         let facts = run.facts();
         self.is_cut |= facts.serial == Serial::Undecided;

@@ -19,7 +19,7 @@ pub(super) struct TupleId {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Tuple {
     pub row: Row,
-    /// `None` once the insertion is rolled back.
+    /// The transaction that inserted the tuple; `None` once the insertion is rolled back.
     pub xmin: Option<TransactionId>,
     /// The transaction that has updated or deleted the tuple.
     pub xmax: Option<TransactionId>,

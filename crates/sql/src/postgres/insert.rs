@@ -81,7 +81,8 @@ impl Postgres {
                     progress.written.push(indexing.tuple);
                     return Ok(Phase::Starting);
                 }
-                // The key has appeared during a wait for another index. The insertion was speculative.
+                // The key appeared while the insert waited on another index, so the speculative insertion is
+                // undone.
                 self.tuple_mut(indexing.tuple).xmin = None;
                 Ok(Phase::Checking(self.tuple(indexing.tuple).row.clone()))
             }
@@ -96,7 +97,8 @@ impl Postgres {
         }
     }
 
-    /// The row with its generated values. A sequence is never rolled back, and ignores given values.
+    /// Builds the row to insert, with its generated values. A sequence is never rolled back, and explicit
+    /// values do not advance it.
     fn propose(
         &mut self,
         request: Request<'_>,

@@ -35,7 +35,7 @@ pub(crate) struct Postgres {
     writers: Vec<TransactionId>,
     committed: Transactions,
     generated: Generated,
-    /// In the order of their start.
+    /// The pending lock waits, in the order in which they began.
     waits: Vec<Wait>,
     ssi: Ssi,
 }
@@ -43,7 +43,8 @@ pub(crate) struct Postgres {
 /// A transaction that has a snapshot and has not ended.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Active {
-    /// With the transaction itself. At read committed, each statement replaces it.
+    /// The transactions whose changes are visible, including this one. At read committed, each statement
+    /// replaces the snapshot.
     snapshot: Transactions,
     scanning: Option<Scanning>,
     inserting: Option<Inserting>,
@@ -184,7 +185,8 @@ impl Store for Postgres {
         self.awaited(id)
     }
 
-    /// Each waiter looks for a cycle once, after `deadlock_timeout`. With slow typing, the last one finds it.
+    /// Chooses the deadlock victim. Each waiter looks for a cycle once, after `deadlock_timeout`, so if
+    /// statements are typed slowly, the last waiter finds it.
     fn victim(&self, cycle: &[TransactionId]) -> TransactionId {
         cycle.last().copied().unwrap_or(TransactionId::SETUP)
     }

@@ -14,7 +14,7 @@ pub(super) struct Wait {
     pub mode: Mode,
     /// The unique index in which the waiter has found the tuple.
     pub index: Option<usize>,
-    /// The transaction whose end is awaited; `None` while earlier waiters have the tuple's queue.
+    /// The transaction whose end is awaited; `None` while earlier waiters are ahead in the tuple's queue.
     pub holder: Option<TransactionId>,
     /// True if the waiter has a place in the tuple's queue, which gives waiters their order.
     pub is_queued: bool,
@@ -165,7 +165,8 @@ impl Postgres {
             let successor = version.successor;
             let updater = version.xmax.filter(|xmax| self.active.contains_key(xmax));
             let is_queued = self.waits.iter().any(|it| it.waiter == transaction.id && it.is_queued);
-            // On its way along the versions, a waiter joins no queue, and so loses its turn.
+            // While it follows a row's newer versions, a waiter joins no queue, so other waiters can overtake
+            // it.
             if let Some(updater) = updater.filter(|_| pursuit.has_moved && !is_queued)
                 && locking.contention == Contention::Wait
             {

@@ -19,7 +19,7 @@ use crate::value::{KeyPart, Row};
 pub(super) struct Scanning {
     /// The heap's length when the statement began. The statement does not see its own new versions.
     heap_length: Option<usize>,
-    /// The index entries that have been read and whose tuples have not.
+    /// The index entries that have been read, but whose tuples have not been visited yet.
     entries: VecDeque<usize>,
     /// The visible tuples that are still to be tested.
     tuples: VecDeque<usize>,
@@ -129,7 +129,7 @@ impl Postgres {
         entries.into_iter().map(|&(_, position)| position).collect()
     }
 
-    /// True if the tuple is visible. A concurrent change of the tuple is an rw-dependency.
+    /// True if the tuple is visible. Records a concurrent change of the tuple as an rw-dependency.
     fn inspect(&mut self, request: Request<'_>, id: TupleId) -> Result<bool, Stop> {
         let (reader, tuple) = (request.transaction.id, self.tuple(id));
         let is_visible = tuple.is_visible(self.snapshot(reader));

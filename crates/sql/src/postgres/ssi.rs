@@ -39,7 +39,7 @@ struct Member {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Ssi {
     members: BTreeMap<TransactionId, Member>,
-    /// A reader, and a concurrent writer whose write it did not see.
+    /// The rw-dependencies: each is a reader, and a concurrent writer whose write it did not see.
     dependencies: BTreeSet<(TransactionId, TransactionId)>,
 }
 
@@ -160,7 +160,8 @@ impl Ssi {
             && self.members[&pivot].outlasts(last)
             && (first == last || reader.outlasts(last))
             && !reader.is_doomed
-            // A read-only transaction is safe unless it has seen `last`.
+            // A read-only transaction is safe unless its snapshot includes `last`, the transaction that
+            // committed first.
             && (!reader.is_read_only || reader.snapshot.contains(last))
     }
 
@@ -188,7 +189,8 @@ impl Ssi {
         self.forget_if_idle();
     }
 
-    /// Later transactions are concurrent with none of the members.
+    /// Clears all state once every tracked transaction has committed, since no later one can be concurrent
+    /// with them.
     fn forget_if_idle(&mut self) {
         if self.members.values().all(Member::is_committed) {
             *self = Ssi::default();

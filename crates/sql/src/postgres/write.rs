@@ -88,7 +88,8 @@ impl Postgres {
         Ok(true)
     }
 
-    /// The current tuple with the row's unique key, whatever the snapshot. Waits for uncommitted changes.
+    /// Finds the current tuple with the row's unique key, regardless of the snapshot. Waits for uncommitted
+    /// changes.
     pub(super) fn find_duplicate(
         &mut self,
         request: Request<'_>,

@@ -1,8 +1,8 @@
-//! Gives each statement its connection, or asks.
+//! Assigns each statement to a connection, or refuses the script and asks the user to clarify it.
 //!
-//! A statement with a label of its own gets that connection, unless the label may be a moment or the mark of
-//! a log. Any other statement continues the heading above it, or belongs to the setup. Then every line since
-//! that heading must be one that cannot have changed the connection.
+//! A statement with a label of its own gets that connection, unless the label may be a point in time (such as
+//! `T2`) or a log prefix. Any other statement continues the heading above it, or belongs to the setup. Then
+//! every line since that heading must be one that cannot have changed the connection.
 
 use stdx::{Phrase, phrase};
 
@@ -11,13 +11,14 @@ use super::remarks;
 use super::split::{Note, Piece};
 use crate::refusal::Refusal;
 
-/// A statement that is indented so much more or less than the previous one may stand in another column.
+/// The difference in indentation from the previous statement at which a statement may be in another column of
+/// a side-by-side layout.
 const COLUMN_WIDTH_MIN: usize = 16;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Label {
     Named(String),
-    /// Hermitage's `-- either`.
+    /// Any connection, written `-- either` in the Hermitage test suite.
     Any,
 }
 
@@ -25,15 +26,15 @@ pub(super) enum Label {
 struct Item<'a> {
     piece: &'a Piece,
     label: Option<Label>,
-    /// False if the label comes from a heading, or if there is none.
+    /// True if the statement has its own label; false if the label comes from a heading, or if there is none.
     is_own: bool,
     /// True for the first statement below a heading.
     is_first: bool,
-    /// The notes above the statement that are no heading, and that no heading follows.
+    /// The comments above the statement that are not headings, and that come after its last heading.
     remarks: Vec<&'a Note>,
 }
 
-/// The label of each piece; `None` for the setup.
+/// Returns the connection label of each statement; `None` for setup statements.
 pub(super) fn labels(pieces: &[Piece]) -> Result<Vec<Option<Label>>, Refusal> {
     let mut items = headed(pieces)?;
     own_labels(&mut items)?;
@@ -61,7 +62,8 @@ impl Item<'_> {
     }
 }
 
-/// Under "Session 1", `t2` is a moment in time. Under "Session A", so is `T2`.
+/// True if a name denotes a point in time, not a connection: `t2` under the heading "Session 1", and also
+/// `T2` under "Session A".
 fn is_moment(mention: &Mention, heading: Option<&Mention>) -> bool {
     heading.is_some_and(|heading| {
         let is_other_kind = mention.written.starts_with('t') || !heading.name.starts_with('T');
@@ -75,13 +77,13 @@ fn names_table(mention: &Mention, piece: &Piece) -> bool {
         && remarks::has_word(&piece.sql, &mention.written)
 }
 
-/// Applies the headings.
+/// Labels each statement from the heading above it, or from its trailing comment.
 fn headed(pieces: &[Piece]) -> Result<Vec<Item<'_>>, Refusal> {
     let (mut heading, mut items) = (None::<Mention>, Vec::<Item<'_>>::new());
     for piece in pieces {
         let (mut remarks, mut is_first) = (Vec::new(), false);
         for note in &piece.above {
-            // In "T3: Session A", the first name is a moment.
+            // In "T3: Session A", the first name is a point in time and the second is the connection.
             let inner = |it: &Mention| {
                 labels::mention(&it.rest).filter(|inner| inner.is_alone && !inner.is_abbreviated())
             };
@@ -140,7 +142,8 @@ fn trailing_label(piece: &Piece, heading: Option<&Mention>) -> Result<Option<Lab
     Ok(None)
 }
 
-/// Applies the prefixes. A name such as `Hibernate:` below several headings is only the mark of a log.
+/// Labels statements from their prefixes, such as `T1:`. A name such as `Hibernate:` that occurs under
+/// several headings is only a log prefix.
 fn own_labels(items: &mut [Item<'_>]) -> Result<(), Refusal> {
     let headings =
         Vec::from_iter(items.iter().map(|it| (it.piece.prefix.clone(), it.name().cloned())));
@@ -184,7 +187,8 @@ fn open_before<'a>(items: &'a [Item<'_>], index: usize) -> Vec<&'a Label> {
     open
 }
 
-/// Among labels such as `T1:`, a name without a transaction may mark the statements of an open one.
+/// Refuses a prefix that may be a log prefix: among labels such as `T1:`, a name that has no transaction of
+/// its own may mark the statements of another connection's open one.
 fn check_prefix(items: &[Item<'_>], index: usize) -> Result<(), Refusal> {
     let item = &items[index];
     let Some(prefix) = item.piece.prefix.as_ref().filter(|it| !it.is_numbered) else {
@@ -202,7 +206,8 @@ fn check_prefix(items: &[Item<'_>], index: usize) -> Result<(), Refusal> {
     }
 }
 
-/// `T1:`, `T2:` and so on are moments if the comments after the statements name the connections.
+/// Refuses prefixes such as `T1:` and `T2:` if trailing comments seem to name the connections, because the
+/// prefixes may then be points in time.
 fn check_moment(items: &[Item<'_>], index: usize) -> Result<(), Refusal> {
     let item = &items[index];
     let is_single = |one: &Item<'_>| items.iter().filter(|it| it.label == one.label).count() == 1;
@@ -228,7 +233,7 @@ fn check_moment(items: &[Item<'_>], index: usize) -> Result<(), Refusal> {
     }
 }
 
-/// Checks a statement that has only the connection of the heading above it.
+/// Checks that a statement without its own label really belongs to the connection of the heading above it.
 fn check_continuation(items: &[Item<'_>], index: usize) -> Result<(), Refusal> {
     let item = &items[index];
     let Some(name) = item.name() else { return Ok(()) };
@@ -300,18 +305,20 @@ fn check_continuation(items: &[Item<'_>], index: usize) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// To leave a transaction and come back to it takes two headings, and so two remarks.
+/// True if comments inside a transaction may be unrecognised headings. Switching to another connection and
+/// back takes two headings, so two such comments are needed.
 fn may_hide_switch(transaction: &[Item<'_>], all: &[Item<'_>]) -> bool {
     let may_switch = |position: usize| {
         let item = &transaction[position];
         item.remarks.iter().any(|note| {
-            // A remark that two connections have at the same kind of statement names neither.
+            // A comment that two connections both have on the same kind of statement is not the name of
+            // either.
             let repeats = |other: &Item<'_>| {
                 other.label != item.label
                     && other.piece.verb() == item.piece.verb()
                     && other.remarks.iter().any(|it| it.text == note.text)
             };
-            // People seldom leave a transaction before its first statement.
+            // Authors rarely switch connections between `BEGIN` and the transaction's first statement.
             let is_plain = match position {
                 0 => !note.may_be_name() || note.is_about(&item.piece.sql),
                 _ => item.ends() && note.is_about(&item.piece.sql),
@@ -322,18 +329,20 @@ fn may_hide_switch(transaction: &[Item<'_>], all: &[Item<'_>]) -> bool {
     (0..transaction.len()).filter(|&it| may_switch(it)).count() >= 2
 }
 
-/// True for a remark such as "Session 1 now blocks session 2", below a heading of the first.
+/// True for a comment such as "Session 1 now blocks session 2" under a heading of session 1, which does not
+/// switch connections.
 fn continues(note: &Note, name: &str) -> bool {
     labels::mention(&note.text)
         .is_some_and(|it| it.name == name && !it.is_abbreviated() && note.is_about_locks())
 }
 
-/// True for a note that begins with a moment, such as `T2`.
+/// True for a comment that begins with a point in time, such as `T2`.
 fn is_timed(note: &Note) -> bool {
     labels::mention(&note.text).is_some_and(|it| it.is_abbreviated() && it.is_alone)
 }
 
-/// The statements after a `BEGIN` up to its `COMMIT`, if they include an item and no heading divides them.
+/// The statements after a `BEGIN` up to its `COMMIT`, if they include the item at `index` and no heading
+/// divides them.
 fn enclosing_transaction<'a, 'p>(items: &'a [Item<'p>], index: usize) -> Option<&'a [Item<'p>]> {
     let first = items[..index].iter().rposition(|it| it.begins() || it.ends())?;
     let last = index + items[index..].iter().position(|it| it.begins() || it.ends())?;
@@ -354,7 +363,7 @@ fn no_label() -> Phrase {
 fn check_setup(items: &[Item<'_>], index: usize) -> Result<(), Refusal> {
     let (item, verb) = (&items[index], items[index].piece.verb());
     let is_work = |verb: &str| matches!(verb, "select" | "update" | "delete");
-    // After the setup, the reader asks for a label anyway.
+    // An unlabelled statement after the setup is refused elsewhere, with a request for a label.
     let is_setup = items[..index].iter().all(|it| it.label.is_none());
     if !is_setup || !(is_work(&verb) || verb == "insert" || item.begins()) {
         return Ok(());
@@ -362,7 +371,7 @@ fn check_setup(items: &[Item<'_>], index: usize) -> Result<(), Refusal> {
     let rest = || items[index + 1..].iter().take_while(|it| it.label.is_none());
     let subject = if item.begins() { rest().next().unwrap_or(item) } else { item };
     let explains = |note: &&Note| note.announces_setup() || note.is_about(&subject.piece.sql);
-    // A rule above and below a caption is a part of it.
+    // Separator lines above and below a caption belong to that caption.
     let is_rule = |note: &Note| !note.text.contains(char::is_alphanumeric);
     let has_frame =
         item.remarks.windows(3).any(|it| is_rule(it[0]) && explains(&it[1]) && is_rule(it[2]));

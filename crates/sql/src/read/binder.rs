@@ -29,15 +29,15 @@ pub(super) struct Typed {
 /// The names that a statement's expressions can use.
 pub(super) struct Binder<'a> {
     pub database: Database,
-    /// The place of an error whose expression has none.
+    /// The position reported for an error in an expression that has no position of its own.
     start: Position,
     pub table: Option<&'a Table>,
     alias: Option<String>,
     /// In an upsert's assignments, the name of the row that could not be inserted.
     pub proposed: Option<String>,
-    /// `Some` where aggregates are allowed.
+    /// The aggregates found so far; `None` where aggregates are not allowed.
     pub aggregates: Option<Vec<Aggregate>>,
-    /// The first column outside an aggregate.
+    /// The position of the first column reference outside an aggregate.
     pub bare_column: Option<Position>,
     pub earlier: &'a [(usize, Shape)],
     pub variables: Vec<Variable>,
@@ -234,7 +234,8 @@ impl<'a> Binder<'a> {
                 let operand = self.literal(&typed.value.value, at)?;
                 (self.cast(operand, &typed.data_type)?, false)
             }
-            // `SHOW CREATE TABLE` writes the texts in constraints so.
+            // `SHOW CREATE TABLE` prints the strings in constraints with a character set prefix such as
+            // `_utf8mb4`.
             Expr::Prefixed { prefix, value } if prefix.value.starts_with("_utf8") => {
                 (self.bind(value)?, false)
             }
@@ -250,7 +251,8 @@ impl<'a> Binder<'a> {
         all.into_iter().map(|expression| self.bind(expression)).collect()
     }
 
-    /// An operand that is copied. Copies of copies would grow exponentially, so it must have none inside.
+    /// Binds an operand that the caller will duplicate. Nested duplication would grow exponentially, so an
+    /// operand that may itself contain copies is refused.
     pub fn repeated(&mut self, expression: &Expr) -> Result<Typed, Refusal> {
         let typed = self.bind(expression)?;
         let may_copy =
@@ -258,7 +260,7 @@ impl<'a> Binder<'a> {
         if typed.expression.any(&may_copy) { Err(self.unmodelled(expression)) } else { Ok(typed) }
     }
 
-    /// A condition. There is at least one operand.
+    /// Builds a boolean expression from an operator and at least one operand.
     pub fn test(&self, operator: Operator, operands: Vec<Typed>) -> Typed {
         let at = operands[0].at;
         Typed::apply(operator, operands, Type::truth(self.database), at)
@@ -276,7 +278,8 @@ impl<'a> Binder<'a> {
     fn cast(&self, operand: Typed, name: &ast::DataType) -> Result<Typed, Refusal> {
         let (at, kind) = (operand.at, data_types::modelled(name, self.database, operand.at)?);
         match kind {
-            // A cast shortens a text without the error that a column gives.
+            // A cast truncates a text silently, whereas the model's conversion, made for columns, gives an
+            // error.
             Type::Text { length: Some(_), .. } => {
                 Err(at.refuse(phrase!("a cast to {0} is not modelled", name.to_string())))
             }

@@ -15,7 +15,7 @@ use crate::refusal::{Position, Refusal};
 use crate::schema::Table;
 use crate::statement::{Assignment, Output, Scan, SortKey, Verb};
 
-/// The words that follow a table or a column of the result, and so are no alias.
+/// The keywords that can follow a table or a result column, and so must not be read as an alias.
 const CLAUSES: [&str; 20] = [
     "FROM",
     "WHERE",
@@ -99,7 +99,7 @@ impl<'a> Reader<'a> {
         Ok(table)
     }
 
-    /// Reads a table with its index hints. The other clauses are still empty.
+    /// Reads a table with its index hints into a `Scan`, whose other clauses are still empty.
     pub fn scan(&mut self, verb: Verb) -> Result<Scan, Refusal> {
         let table = self.table()?;
         let (indexes, mut hinted) = (&self.tables[table].indexes, None);

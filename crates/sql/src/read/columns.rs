@@ -48,7 +48,7 @@ pub(super) fn definition(tokens: &mut Tokens) -> Result<Definition, Refusal> {
     Ok(definition)
 }
 
-/// The collation of a table or a column. An error is for one that the model lacks.
+/// The collation declared for a table or a column. An `Err` stands for a collation that is not modelled.
 #[derive(Default)]
 pub(super) struct NamedCollation {
     of_character_set: Option<Result<Collation, Refusal>>,
@@ -56,7 +56,8 @@ pub(super) struct NamedCollation {
 }
 
 impl NamedCollation {
-    /// `COLLATE` decides, whether it stands before or after `CHARACTER SET`.
+    /// The effective collation. `COLLATE` takes precedence, whether it stands before or after `CHARACTER
+    /// SET`.
     pub fn get(&self) -> Option<Result<Collation, Refusal>> {
         self.explicit.clone().or(self.of_character_set.clone())
     }

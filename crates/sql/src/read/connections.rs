@@ -42,7 +42,7 @@ pub(super) fn sort(script: &mut Script) {
     }
 }
 
-/// Finds the statements that affect no other connection and cannot fail.
+/// Sets `is_step` to false for the control statements that affect no other connection and cannot fail.
 pub(super) fn mark_steps(script: &mut Script) {
     let is_mysql = script.database.is_mysql();
     for connection in 0..script.connections.len() {

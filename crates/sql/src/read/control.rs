@@ -8,7 +8,7 @@ use crate::level::Isolation;
 use crate::refusal::Refusal;
 use crate::statement::{Control, Modes};
 
-/// `None` if the statement is of another kind.
+/// Parses a statement that controls a transaction or the session; `None` if the statement is of another kind.
 pub(super) fn control(tokens: &mut Tokens) -> Result<Option<Control>, Refusal> {
     if tokens.take("START TRANSACTION") {
         return begin(tokens).map(Some);

@@ -8,7 +8,7 @@ use crate::level::Database;
 use crate::refusal::{Position, Refusal};
 use crate::types::Type;
 
-/// The digits of the model's numbers.
+/// The most digits that the model's numbers can have.
 const DIGITS: u64 = 28;
 
 pub(super) fn modelled(name: &DataType, database: Database, at: Position) -> Result<Type, Refusal> {
@@ -29,7 +29,7 @@ pub(super) fn modelled(name: &DataType, database: Database, at: Position) -> Res
     })
 }
 
-/// The width of `SERIAL` and its relatives.
+/// The integer type behind `SERIAL` and its variants.
 pub(super) fn serial(name: &DataType, database: Database) -> Option<Type> {
     let bits = match (name.to_string().to_ascii_lowercase().as_str(), database) {
         ("serial", Database::MySql) => return Some(integer(64, true)),

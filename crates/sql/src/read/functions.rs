@@ -188,7 +188,7 @@ impl Binder<'_> {
                 };
                 let kind = match number.kind {
                     Type::Integer { .. } if is_mysql => number.kind,
-                    // MySQL adds no zeros.
+                    // MySQL does not pad a number with zeros when it is rounded to more digits than it has.
                     Type::Decimal { size: Some((_, scale)), .. }
                         if is_mysql && scale < digits as u32 =>
                     {
@@ -200,7 +200,8 @@ impl Binder<'_> {
                 };
                 Typed::apply(Operator::Convert(kind), vec![number], kind, at)
             }
-            // The order of the steps says who goes on meanwhile.
+            // Sleeping does nothing here: the order of the steps already determines what runs in the
+            // meantime.
             ("SLEEP", 1) if is_mysql => Typed::constant(Value::number(0), Type::INT, at),
             ("PG_SLEEP", 1) if !is_mysql => {
                 Typed::constant(Value::text(""), Type::text(Collation::BINARY), at)

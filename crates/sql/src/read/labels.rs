@@ -1,6 +1,6 @@
-//! The marks around pasted statements: labels of connections, and prompts.
+//! Recognises the text around pasted statements: connection labels and client prompts.
 //!
-//! Each function takes the rest of a line, and counts in characters.
+//! Each function takes the rest of a line, and measures lengths in characters.
 
 /// The words that may come before a connection's number or letter. A longer word precedes its prefixes.
 const KINDS: [&str; 21] = [
@@ -76,7 +76,7 @@ const VERBS: [&str; 24] = [
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Mention {
     pub name: String,
-    /// True for a label, such as "T2" or "T2 runs:". False for a remark, such as "T2 waits".
+    /// True if the comment is a label, such as "T2" or "T2 runs:". False for a remark, such as "T2 waits".
     pub is_alone: bool,
     /// The name as the comment has it.
     pub written: String,
@@ -85,13 +85,13 @@ pub(super) struct Mention {
 }
 
 impl Mention {
-    /// True for `T1` or `s2`, which can also be a moment or a table.
+    /// True for `T1` or `s2`, which can also denote a point in time or a table.
     pub fn is_abbreviated(&self) -> bool {
         self.written.get(1..).is_some_and(|it| it.starts_with(char::is_numeric))
     }
 }
 
-/// The name before a statement.
+/// The connection name that precedes a statement on its line, as in `T1:`.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Prefix {
     pub name: String,
@@ -119,7 +119,7 @@ fn numbered(text: &str) -> Option<(String, &str)> {
         let length = id.bytes().take_while(u8::is_ascii_alphanumeric).count();
         let name = match id[..length].trim_start_matches(['T', 't']) {
             digits if digits.parse::<u16>().is_ok() => format!("T{digits}"),
-            // Without this, "sessions" would be session S.
+            // The test for `s` keeps the word "sessions" from being read as session S.
             _ if length == 1 && !is_abbreviated && (id != rest || !id.starts_with('s')) => {
                 id[..1].to_ascii_uppercase()
             }
@@ -165,7 +165,8 @@ fn counted(text: &str) -> Option<(String, &str)> {
     Some((format!("T{number}"), rest))
 }
 
-/// All connections that a comment names. `t1` and `s1` are more likely tables, and "a" an article.
+/// All connections that a comment names. Skips `t1` and `s1`, which are more likely tables, and "a", which is
+/// more likely an article.
 pub(super) fn all_mentions(comment: &str) -> Vec<String> {
     let named = |(offset, letter): (usize, char)| {
         let starts_word = !comment[..offset].ends_with(|it: char| it.is_ascii_alphanumeric());
@@ -182,7 +183,7 @@ pub(super) fn heading_for(name: &str) -> String {
     if name.len() == 1 { format!("Session {name}") } else { name.to_owned() }
 }
 
-/// True for a line such as `session A` or `Session 1 (blocks):`, which is no comment.
+/// True for a heading such as `session A` or `Session 1 (blocks):` that is written without a comment marker.
 pub(super) fn is_bare_heading(line: &str) -> bool {
     let is_caption =
         line.trim_end().ends_with(':') && mention(line).is_some_and(|it| it.rest.trim() == ":");

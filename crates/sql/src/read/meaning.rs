@@ -1,4 +1,4 @@
-//! The facts about a script that need all of its statements.
+//! The analyses and checks of a script that need all of its statements.
 
 use stdx::phrase;
 
@@ -79,7 +79,8 @@ fn simplify_scans(script: &mut Script) -> bool {
     has_changed
 }
 
-/// Drops the keys of `ORDER BY` that have one value. The planner does so itself for indexed columns.
+/// Drops the `ORDER BY` keys that the condition fixes to one value. Indexed columns are kept, because the
+/// planner handles those.
 fn shorten_order(scan: &mut Scan, table: &Table) -> bool {
     let is_indexed = |key: &SortKey| {
         table.indexes.iter().flat_map(|it| &it.columns).any(|&it| key.value.uses(it))
@@ -94,7 +95,7 @@ fn shorten_order(scan: &mut Scan, table: &Table) -> bool {
     is_shorter
 }
 
-/// Turns `WHERE done` into a comparison.
+/// Turns a bare indexed column in a condition, as in `WHERE done`, into a comparison.
 fn spell_out(condition: &mut Expression, table: &Table, database: Database) -> bool {
     match condition {
         Expression::Column(column)
@@ -131,7 +132,7 @@ fn searches_alike(script: &Script, one: &Statement, other: &Statement) -> bool {
         regions.sort();
         Some(regions)
     };
-    // In MySQL, the columns of a query decide whether an index is enough.
+    // In MySQL, the columns that a query uses decide whether an index covers it.
     let columns = |it: &Statement| {
         let is_read = |&column: &usize| it.reads(column);
         script.database.is_mysql().then(|| Vec::from_iter((0..table.columns.len()).filter(is_read)))
@@ -144,7 +145,8 @@ fn searches_alike(script: &Script, one: &Statement, other: &Statement) -> bool {
                 .is_some_and(|it| Some(it) == regions(right.filter.as_ref())))
 }
 
-/// Refuses a text that is compared under a collation whose rules for it the model lacks.
+/// Refuses a text that is compared under a collation for which the model does not know how its characters
+/// sort.
 fn check_texts(script: &Script) -> Result<(), Refusal> {
     let all = || script.setup.iter().chain(&script.statements);
     let is_compared = |table: usize, column: usize| {

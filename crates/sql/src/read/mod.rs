@@ -122,7 +122,7 @@ type Others = Vec<(Option<Label>, Tokens)>;
 
 /// Reads all definitions first, because an index may be created after its table's rows.
 fn definitions(pieces: Vec<Piece>, database: Database) -> Result<(Vec<Table>, Others), Refusal> {
-    // The checks of the labels compare statements with each other, so their number is bounded first.
+    // The label checks compare statements with each other, so the number of statements is limited first.
     if let Some(excess) = pieces.get(SETUP_STATEMENTS_MAX + 2 * STATEMENTS_MAX) {
         let message = phrase!(
             "a script has at most {0} labelled statements, and {1} without a label",

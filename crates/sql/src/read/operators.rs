@@ -66,7 +66,7 @@ impl Binder<'_> {
         Ok(self.test(Operator::Compare(comparison, kind.collation()), operands))
     }
 
-    /// `(a, b) IN ((1, 2), (3, 4))`.
+    /// Binds `IN` on row values, such as `(a, b) IN ((1, 2), (3, 4))`.
     pub(super) fn row_in(&mut self, row: &[Expr], list: &[Expr]) -> Result<Typed, Refusal> {
         let mut alternatives = Vec::new();
         for member in list {
@@ -94,7 +94,8 @@ impl Binder<'_> {
         Typed { kind: Type::text(collation), ..self.test(Operator::Concatenate, operands) }
     }
 
-    /// `is_fractional` is true if even integers give a decimal.
+    /// Builds an arithmetic expression. `is_fractional` is true if the result is a decimal even for integer
+    /// operands.
     pub(super) fn arithmetic(
         &self,
         operation: Arithmetic,
@@ -103,7 +104,7 @@ impl Binder<'_> {
     ) -> Result<Typed, Refusal> {
         let numbers = operands.into_iter().map(|operand| self.coerce(operand, Type::DECIMAL));
         let (operands, widest) = self.unify(numbers.collect::<Result<_, _>>()?)?;
-        // MySQL computes in 64 bits, and without a sign if an operand has none.
+        // MySQL computes in 64 bits, and the result is unsigned if an operand is.
         let signed_by = if operation == Arithmetic::Remainder { &operands[..1] } else { &operands };
         let is_unsigned =
             signed_by.iter().any(|it| matches!(it.kind, Type::Integer { is_unsigned: true, .. }));
@@ -134,7 +135,7 @@ impl Binder<'_> {
         Ok(Typed { kind, ..self.test(Operator::Convert(kind), vec![sum]) })
     }
 
-    /// The alternatives of `CASE`, `COALESCE` or `GREATEST`, in one type.
+    /// Converts the alternative results of `CASE`, `COALESCE` or `GREATEST` to one common type.
     pub(super) fn alternatives(&self, operands: Vec<Typed>) -> Result<(Vec<Typed>, Type), Refusal> {
         if let Some(text) = operands.iter().find(|it| it.kind.is_text())
             && self.database.is_mysql()
@@ -172,7 +173,7 @@ impl Binder<'_> {
         self.choice(conditions, results, at)
     }
 
-    /// `results` has one more member than `conditions`.
+    /// Builds a `CASE` expression. `results` has one more member than `conditions`, for `ELSE`.
     pub(super) fn choice(
         &self,
         conditions: Vec<Typed>,

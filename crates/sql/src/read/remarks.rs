@@ -1,7 +1,7 @@
-//! Tells a remark from a line that may be a heading.
+//! Distinguishes an ordinary comment from a line that may be a heading, which switches to another connection.
 //!
-//! No list has every wording of a heading. So these tests only excuse a line where the structure of the
-//! script leaves little room for one; `attribution` asks about all others.
+//! No list covers every wording of a heading. So these tests accept a line as an ordinary comment only where
+//! the script's structure makes a heading unlikely; for all others, `attribution` asks the user to clarify.
 
 use super::labels;
 use super::split::Note;
@@ -28,7 +28,8 @@ const CONNECTION_WORDS: [&str; 8] =
     ["session", "connection", "window", "terminal", "console", "thread", "worker", "client"];
 const CONNECTION_PHRASES: [&str; 5] = ["会话", "连接", "窗口", "终端", "个事务"];
 
-/// Words that say that a statement waits, or ends a wait. "Lock" is none: anyone can take a lock.
+/// Word stems that say that a statement waits, or ends a wait. "Lock" is not one, since taking a lock need
+/// not involve waiting.
 const WAITING_STEMS: [&str; 12] = [
     "block",
     "unblock",
@@ -48,7 +49,7 @@ const WAITING_STEMS: [&str; 12] = [
 const SETUP_STEMS: [&str; 11] =
     ["setup", "set up", "data", "rows", "seed", "schema", "init", "prepar", "数据", "初始", "准备"];
 
-/// The most words of a name, such as "the second buyer".
+/// The most words in a connection's name, such as "the second buyer".
 const NAME_WORDS_MAX: usize = 3;
 
 fn words(text: &str) -> impl Iterator<Item = String> {
@@ -75,8 +76,8 @@ impl Note {
         words(&self.text).any(|word| whole_words.contains(&&*word)) || self.has_stem(stems)
     }
 
-    /// True if a word begins with one of these stems: "changes" does not say "hang". A Chinese word can begin
-    /// anywhere.
+    /// True if a word begins with one of these stems, so that "changes" does not match "hang". A Chinese word
+    /// can begin anywhere.
     fn has_stem(&self, stems: &[&str]) -> bool {
         let text = self.text.to_lowercase();
         let begins_word = |(at, stem): (usize, &str)| {

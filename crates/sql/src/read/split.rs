@@ -9,9 +9,10 @@ use super::transcripts::{self, Output};
 use crate::level::Database;
 use crate::refusal::{Position, Refusal};
 
-/// The characters in which a label or a remark after a semicolon is looked for.
+/// The number of characters after a semicolon that are searched for a label or a remark.
 const LOOKAHEAD: usize = 60;
-/// The comments that are kept for each statement of a line. Without a bound, a long line would copy them all.
+/// The most trailing comments that are kept per statement. Without a limit, each statement on a long line
+/// would copy them all.
 const TRAILING_MAX: usize = 8;
 
 /// The text of one statement.
@@ -20,7 +21,7 @@ pub(super) struct Piece {
     pub position: Position,
     pub sql: String,
     pub prefix: Option<Prefix>,
-    /// The letters and digits of the prompt before the statement.
+    /// The letters and digits of the client prompt before the statement.
     pub prompt: Option<String>,
     /// The notes on lines of their own since the previous statement.
     pub above: Vec<Note>,
@@ -53,7 +54,7 @@ pub(super) fn executed_comment() -> Phrase {
     )
 }
 
-/// A quotation or a block comment that has not ended.
+/// A quoted string or a block comment that has not been closed yet.
 #[derive(Clone, Copy)]
 enum Open {
     Quote { quote: char, is_curly: bool },
@@ -101,7 +102,7 @@ pub(super) fn split(text: &str, database: Database) -> Result<Vec<Piece>, Refusa
     }
 }
 
-/// The ASCII form of a full-width character or an unusual blank.
+/// The ASCII form of a full-width character or an unusual space character.
 fn narrowed(character: char) -> char {
     match character {
         '！'..='～' => char::from((u32::from(character) - 0xFEE0) as u8),
@@ -163,7 +164,7 @@ impl Splitter {
         Ok(())
     }
 
-    /// Handles the start of a line, and returns the number of characters that are no SQL.
+    /// Handles the start of a line, and returns the number of leading characters that are not SQL.
     fn margin(&mut self, line: &str, number: u32, later: &[&str]) -> usize {
         let (at, whole) = (Position { line: number, column: 1 }, line.chars().count());
         let output = std::mem::take(&mut self.output);
@@ -212,7 +213,7 @@ impl Splitter {
         self.prompt.take_if(|it| it.is_empty());
         length += prompt.map_or(0, |prompt| prompt.length);
         match prefix {
-            // `T1> ` or `T1: -- waits` is a heading.
+            // A label with no statement after it, such as `T1> ` or `T1: -- waits`, is a heading.
             Some(Prefix { name, is_numbered: true })
                 if rest.trim().is_empty() || rest.trim().starts_with("--") =>
             {
@@ -255,7 +256,7 @@ impl Splitter {
         }
     }
 
-    /// Reads outside quotations and comments. Returns the number of characters used.
+    /// Reads text outside quoted strings and comments. Returns the number of characters consumed.
     fn plain(&mut self, rest: &[char], at: Position) -> Result<usize, Refusal> {
         let ahead = |offset: usize| rest.get(offset).map_or(' ', |&it| straightened(it));
         // In MySQL, `1--1` and `a--b` are subtractions.
@@ -267,7 +268,7 @@ impl Splitter {
         });
         match (ahead(0), ahead(1)) {
             ('-', '-') if is_minus => self.push('-', at),
-            // Within a statement of PostgreSQL, this is an operator.
+            // Within a PostgreSQL statement, `#` is an operator and does not start a comment.
             ('#', _) if !self.is_mysql && self.pending.is_some() => self.push('#', at),
             ('#', _)
                 if self.pending.as_ref().is_some_and(|it| it.last_line == at.line)

@@ -98,7 +98,7 @@ impl Tokens {
         self.parser.advance_token();
     }
 
-    /// Tests for keywords and punctuation, separated by blanks.
+    /// True if the next tokens are these space-separated keywords and punctuation marks.
     pub fn sees(&self, words: &str) -> bool {
         self.sees_at(0, words)
     }
@@ -126,7 +126,7 @@ impl Tokens {
         alternatives.iter().any(|words| self.take(words))
     }
 
-    /// Like `take`, but refuses the words for the other database.
+    /// Like `take`, but the words are valid only for `database`, and are refused in the other dialect.
     pub(crate) fn take_for(&mut self, database: Database, words: &str) -> Result<bool, Refusal> {
         if self.sees(words) && database != self.database {
             let message =
@@ -152,7 +152,7 @@ impl Tokens {
         }
     }
 
-    /// The refusal of the next token.
+    /// The error for an unexpected next token, which says what was expected instead.
     pub fn expected(&self, expected: Phrase) -> Refusal {
         self.position().refuse(match (unmodelled::advice(self), self.peek()) {
             (Some(advice), _) => advice,
@@ -170,7 +170,7 @@ impl Tokens {
         })
     }
 
-    /// Items that commas separate.
+    /// Parses a comma-separated list.
     pub fn list<T>(
         &mut self,
         mut item: impl FnMut(&mut Tokens) -> Result<T, Refusal>,
@@ -277,7 +277,7 @@ pub(super) fn is_same_name(left: &str, right: &str, database: Database) -> bool 
     left == right || database.is_mysql() && left.eq_ignore_ascii_case(right)
 }
 
-/// The statement with one blank for each run of blanks outside quotations.
+/// The statement's text, with each run of whitespace outside quotes collapsed to one space.
 fn on_one_line(sql: &str, tokens: &[TokenWithSpan]) -> String {
     let (mut text, mut tokens) = (String::new(), tokens.iter().peekable());
     for (line, number) in sql.split_inclusive('\n').zip(1..) {
@@ -325,7 +325,7 @@ fn too_deep() -> Phrase {
     phrase!("this is nested more than {0} deep", NESTING_MAX)
 }
 
-/// Bounds the parser's time and stack.
+/// Refuses a statement that is too large or too deeply nested, to bound the parser's time and stack use.
 fn check_size(tokens: &[TokenWithSpan]) -> Result<(), Refusal> {
     let (mut depth, mut operators) = (0_usize, 0);
     let has_items = tokens

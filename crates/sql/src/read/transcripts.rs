@@ -34,7 +34,7 @@ pub(super) enum Output {
     Vertical,
 }
 
-/// True for a line on its own that only a client prints.
+/// True for a standalone line that only a database client would print.
 pub(super) fn is_report(text: &str) -> bool {
     let is_counted =
         |rest: &str| text.starts_with(|it: char| it.is_ascii_digit()) && text.contains(rest);
@@ -80,7 +80,7 @@ impl Output {
         let is_border = text.starts_with("+-") && text.chars().all(|it| it == '-' || it == '+');
         let starts_record =
             text.starts_with("***") && text.contains(". row *") || text.starts_with("-[ RECORD");
-        // Without its last line, nothing tells a table's rows from a heading.
+        // Without the closing row count, a table's rows cannot be distinguished from a heading.
         let has_end = || {
             let mut rows = later
                 .iter()

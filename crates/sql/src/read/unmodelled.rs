@@ -15,7 +15,7 @@ pub(super) fn join() -> Phrase {
     phrase!("joins are not modelled; a statement uses one table")
 }
 
-/// The explanation for the next tokens, if they begin such SQL.
+/// The explanation for the user, if the next tokens begin a common SQL construct that is not modelled.
 pub(super) fn advice(tokens: &Tokens) -> Option<Phrase> {
     let sees = |all: &[&'static str]| all.iter().copied().find(|words| tokens.sees(words));
     if sees(&["JOIN", "INNER", "LEFT", "RIGHT", "FULL", "CROSS", "NATURAL", "STRAIGHT_JOIN"])

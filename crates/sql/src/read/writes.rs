@@ -91,7 +91,8 @@ impl Reader<'_> {
             self.tokens.expect("INTO")?;
         }
         let table = self.table()?;
-        // The values cannot refer to the table.
+        // The inserted values cannot refer to the table's columns, so the table is hidden while they are
+        // read.
         let own = self.binder.table.take();
         let rows = self.rows(table)?;
         self.binder.table = own;

@@ -17,7 +17,7 @@ pub(super) struct Branch {
     pub moves: Vec<Move>,
 }
 
-/// One step of a run.
+/// The parameters for exploring all outcomes of one step of a run.
 pub(super) struct Settling {
     pub statement: usize,
     pub connection: usize,
@@ -26,7 +26,8 @@ pub(super) struct Settling {
     pub senders: Vec<usize>,
 }
 
-/// For each latitude, the branches that need it, with their next moves. `None` ends the step.
+/// The work list: for each latitude, the branches that need it, each with its next move. A move of `None`
+/// ends the step.
 type Agenda = [VecDeque<(Branch, Option<Move>)>; Latitude::ALL.len()];
 
 impl Branch {
@@ -37,7 +38,7 @@ impl Branch {
 }
 
 impl Settling {
-    /// The distinct ends of the step. Those of a narrower latitude come first.
+    /// The distinct states in which the step can end. Those that need a narrower latitude come first.
     pub fn ends(&self, start: &Server) -> Result<Vec<Branch>, Refusal> {
         let (mut agenda, mut ends) = (Agenda::default(), Vec::<Branch>::new());
         let mut forks = BTreeSet::new();
@@ -56,7 +57,8 @@ impl Settling {
             self.make(&mut branch, next, level, &mut agenda)?;
             let options = self.options(&branch.server);
             match options[..] {
-                // A statement that goes on can pause again at the same point.
+                // A resumed statement can pause again at the same point, so states with a pause go through
+                // the check for repeats below.
                 [only] if branch.server.paused().is_empty() => {
                     agenda[level].push_front((branch, only))
                 }
@@ -72,7 +74,8 @@ impl Settling {
         Ok(ends)
     }
 
-    /// The step's statement, or first a statement such as `BEGIN` that goes with it.
+    /// The move that types the step's statement, or first a statement such as `BEGIN` that is sent along with
+    /// it.
     fn typing(&self, server: &Server) -> Option<Move> {
         (0..=self.statement).find(|&it| server.is_untyped(it, self.connection)).map(Move::Type)
     }
@@ -85,7 +88,8 @@ impl Settling {
         if !moves.is_empty() {
             return moves.into_iter().map(Some).collect();
         }
-        // A statement stays paused only for another connection's next one.
+        // A statement may stay paused after this step only if another connection can send a statement to
+        // overtake it.
         let may_end =
             server.paused().is_empty() || self.senders.iter().any(|&it| !server.is_busy(it));
         let resumptions = server.paused().iter().map(|&it| Some(Move::Resume(it)));

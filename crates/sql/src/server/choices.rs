@@ -9,8 +9,8 @@ use crate::script::Statement;
 use crate::statement::{Command, Control};
 use crate::value::Row;
 
-/// The pauses that are tried among consecutive rows that concern the same statements of other connections.
-/// Such rows differ only in their order, so the first few stand for the rest.
+/// The most pause points that are tried among consecutive rows that match the same statements of other
+/// connections. Such rows differ only in their order, so the first few represent the rest.
 const PAUSES_PER_GROUP: usize = 6;
 
 impl Server {
@@ -136,7 +136,7 @@ impl Server {
         })
     }
 
-    /// The unfinished statements of other connections that can meet a statement's locks or changes.
+    /// The unfinished statements of other connections that can be affected by a statement's locks or changes.
     fn rivals(&self, number: usize) -> Vec<usize> {
         let Some(table) = self.script.statements[number].table() else { return Vec::new() };
         let is_rival = |&other: &usize| {
@@ -151,7 +151,8 @@ impl Server {
 
     /// The pauses to try for a statement that, from this state, goes on to lock these rows.
     pub(crate) fn pauses(&self, number: usize, locked: &[Row]) -> Vec<Choice> {
-        // A cycle of waits can be closed by a statement that runs without a pause.
+        // One connection never needs to pause, because a statement that runs without a pause can close a
+        // cycle of waits.
         if locked.len() < 2 || self.state.paused.len() + 1 >= self.script.connections.len() {
             return Vec::new();
         }

@@ -15,7 +15,7 @@ use crate::script::{Script, Statement};
 use crate::statement::{Action, Assignment, Contention, Verb};
 use crate::value::{Key, Row, Value};
 
-/// A constant that has replaced a value which its connection had not read.
+/// A write of a constant that replaced a value which the writing connection had not read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct Overwrite {
     pub write: usize,
@@ -35,7 +35,7 @@ pub(super) struct Overwrites {
     found: Vec<Overwrite>,
 }
 
-/// The columns that a statement sets to a constant without testing their former value or a version.
+/// The columns that a statement sets to a constant without testing their former value or a version column.
 pub(crate) fn blind_columns(script: &Script, number: usize) -> Vec<usize> {
     let statement = &script.statements[number];
     let Some(table) = statement.table() else { return Vec::new() };
@@ -49,7 +49,8 @@ pub(crate) fn blind_columns(script: &Script, number: usize) -> Vec<usize> {
                 && other.table() == Some(table)
                 && sets(other, it.column)
         });
-        // A version protects a column only if every writer of that column changes the version.
+        // A version column protects another column only if every writer of that column also changes the
+        // version.
         let is_version = |version: usize| {
             script.changes(table, version)
                 && (columns[version].is_set_on_update
@@ -183,8 +184,9 @@ impl Server {
         self.state.overwrites.record(&self.script, number, journal);
     }
 
-    /// An upsert that follows a query without a result has the values for a new row. If another connection
-    /// has inserted that row since the query, they replace its values.
+    /// Detects the overwrites of an upsert that follows a query which found no row. The upsert's values are
+    /// meant for a new row; if another connection has inserted that row since the query, they replace its
+    /// values.
     fn overwrites_of_absent_row(&self, write: usize, journal: &Journal) -> Option<Vec<Overwrite>> {
         let (script, upsert) = (&self.script, &self.script.statements[write]);
         if upsert.blind.is_empty() || !matches!(upsert.data()?.action, Action::Insert(_)) {

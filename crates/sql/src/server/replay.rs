@@ -39,9 +39,9 @@ impl Server {
         units.into_iter().map(|unit| self.without_refuted_queries(unit)).collect()
     }
 
-    /// A duplicate key, even one that an upsert passes over, or an optimistic lock that finds no row, tells a
-    /// client that its earlier queries of that table are outdated. They do no harm, unless a write that has
-    /// succeeded relies on them.
+    /// Removes from a transaction the queries that the client has learned are outdated. A duplicate key (even
+    /// one that an upsert skips), or an optimistic lock that finds no row, tells it so about its earlier
+    /// queries of that table. Such queries do no harm, unless a successful write relies on them.
     fn without_refuted_queries(&self, mut unit: Vec<usize>) -> Vec<usize> {
         let statements = &self.script.statements;
         let finds_absent_row = |upsert: usize| {
