@@ -121,7 +121,8 @@ const HOLDER =
 
 /** @param {string[][]} hashes each with a plain name */
 const tableOfHashes = (hashes) =>
-  `nameOf:n=>(${JSON.stringify(Object.fromEntries(hashes))})[n]+"."+n,` + 'import:n=>import("./"+$build.nameOf(n+".js"))';
+  `nameOf:n=>(${JSON.stringify(Object.fromEntries(hashes))})[n]+"."+n,` +
+  'import:n=>import("./"+$build.nameOf(n+".js"))';
 
 /**
  * The statement at the start of an entry that fills in `$build`. If a page loads the entries of two builds that share

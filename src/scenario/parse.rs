@@ -375,8 +375,8 @@ fn act(
     Ok(true)
 }
 
-/// Parses the groups of a partition, such as `n1 n2 | n3 A`. Each group but the last is cut off from the
-/// rest, and nodes that are not named stay with the last group.
+/// Parses the groups of a partition, such as `n1 n2 | n3 A`. Each group is cut off from the rest, except the
+/// last of several: unnamed nodes, and unnamed clients that have a site, stay with that one.
 fn partition(line: &mut Line<'_>, steps: &mut Vec<Step>, config: &Config) -> Parsed<()> {
     let mut groups = vec![line.members()?];
     while line.accept("|") {

@@ -47,7 +47,11 @@ for (const language of ["en", "zh"]) {
   });
 
   test(`a scenario of another protocol, a lesson, a panel and the comparison, ${language}`, async () => {
-    const { page, on, off, close } = await without(/protocol_abd|\/course\/|part_course|page\/\w+\.share\./, "", language);
+    const { page, on, off, close } = await without(
+      /protocol_abd|\/course\/|part_course|page\/\w+\.share\./,
+      "",
+      language,
+    );
     const trouble = page.locator("#error");
     await ready(page);
     const before = await scenarioOf(page);

@@ -69,7 +69,7 @@ export class Player {
   #tableLoading = null;
   /** True if an answer's page embeds the run, with the attribute `data-bare`; see bare.css. */
   #isBare;
-  /** Called when a run has been opened, before any other listener is notified. */
+  /** Called when a run has been opened, before `consensus-ready` is sent to the host page. */
   whenOpen = () => {};
 
   /**

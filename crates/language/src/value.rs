@@ -330,7 +330,7 @@ impl Heap {
         &self.read(number).object
     }
 
-    /// The value at an index of an object.
+    /// The element at a position of an object; for a dictionary, the key at that position.
     pub fn at(&self, number: u32, place: usize) -> Value {
         let held = self.read(number);
         match &*held.object {

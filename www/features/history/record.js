@@ -51,7 +51,7 @@ export class Record {
   /** The shown history. @type {Known | null} */
   shown = null;
   /**
-   * The verdicts on the previous history, shown for models that have no verdict on the current one yet.
+   * Each model's latest verdict on an earlier history, shown until the model has a verdict on the current one.
    * @type {Map<string, Verdict>}
    */
   former = new Map();

@@ -35,8 +35,7 @@ export async function learnSandbox() {
 }
 
 /**
- * Returns the public base URL of the playground, or an empty string if none is known. A document must not link to an
- * address that only this user can open.
+ * Returns the base URL of the playground's site, or an empty string if this build knows no site that others can open.
  */
 function site() {
   return SITE?.href ?? "";

@@ -1,4 +1,5 @@
-// The menus, forms and panels of the main page, which open on request. This file is loaded at the first user input.
+// The menus, forms and panels of the main page, which open on request. This file is loaded at the first user input, or
+// earlier if the open run needs it.
 
 import { announceFirstBranch } from "./branch-menu.js";
 import { createDesignsButton } from "./designs-button.js";

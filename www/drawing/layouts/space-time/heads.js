@@ -15,8 +15,8 @@ import { hasBands, laneOffsets } from "./value-bands.js";
  */
 
 /**
- * Returns true if the cards at the start of the lanes have a status line. A card with a custom name is wide anyway, so
- * it has room to say “crashed”.
+ * Returns true if the cards at the start of the lanes may have a status line. A card with a custom name is wide anyway,
+ * so it has room to say “crashed”.
  * @param {Space} space
  */
 const hasStatus = ({ figure, clients }) =>
