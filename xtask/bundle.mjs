@@ -177,8 +177,8 @@ function keepingStageWhole(inputs) {
 }
 
 /**
- * Rewrites the frame's first script to prefetch all chunks of its scripts, and adjusts its path to the root, which is
- * one level farther away in the bundle.
+ * Rewrites the bundled www/embed/first.js, which an embedded iframe runs first. It then prefetches every chunk of the
+ * iframe's other scripts, and its relative path to the root has the one more level that the bundle's folder needs.
  */
 function nameAhead() {
   const of = (name) => Object.keys(outputs).find((path) => outputs[path].entryPoint === posix.join("www/embed", name));

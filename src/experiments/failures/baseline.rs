@@ -309,7 +309,7 @@ impl Baseline {
             let first_ms = run.world.now_ms() - start_ms;
             complete(run, &mut calls, (2 * first_ms).max(STRAGGLER_TIMEOUTS * plan.timeout_ms))?;
         }
-        // Let the fault last for two timeouts: writes may succeed only until a lease ends or it is detected.
+        // Wait two timeouts: writes that succeed at first can fail once a lease ends or the fault is noticed.
         run.run_until(start_ms + 2 * plan.timeout_ms)?;
         (trial.leader, trial.routes) = (plan.leader(&run.world), vec![None; plan.sites.len()]);
         let network = run.world.config().network;

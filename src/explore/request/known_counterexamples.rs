@@ -62,7 +62,7 @@ pub struct Hunt<'a> {
     /// The lines of the starting scenario that follow its `protocol` line.
     #[serde(skip)]
     header: Vec<&'a str>,
-    /// The text of the scenario from which the search starts, with the rule off.
+    /// The text of the scenario from which the search starts. It disables the rule under test, if any.
     pub text: String,
     /// The search options, one for each element.
     pub request: Vec<&'a str>,

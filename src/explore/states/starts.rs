@@ -15,7 +15,7 @@ use crate::world::World;
 pub(in crate::explore) const STARTS_MAX: u32 = 300_000;
 
 impl Worlds {
-    /// This space with a lower limit on initial states, since each random walk builds all of them again.
+    /// Reduces the maximum number of initial states, since each random walk builds all of them again.
     pub(crate) fn for_walks(mut self) -> Self {
         self.starts_max = OUTCOMES_MAX.into();
         self

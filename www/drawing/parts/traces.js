@@ -123,8 +123,8 @@ export function visibleTraces(context, network, traces = context.figure.traces) 
   const clutters = (trace) => {
     const { from, to, kind, route, ports } = trace;
     if (from === to || (budget <= 0 && isPast(trace))) return true;
-    // An earlier message would be mistaken for the one that the caption names. An arrow with a step number is exempt,
-    // since the number shows its order.
+    // An earlier message counts as clutter, because it would be mistaken for the one that the caption names. An arrow
+    // with a step number is exempt, since the number shows its order.
     if (isAboutStep(context) && (kind === "lost" || (kind === "delivered" && !trace.step))) return true;
     // On a permanent arrow, such as a chain's link, a past message shows only as a label and would look like a message
     // in flight.

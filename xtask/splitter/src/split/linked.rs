@@ -21,7 +21,7 @@ pub enum Thing {
     Value(u32),
 }
 
-/// The references of a function.
+/// Everything that a function's body refers to.
 #[derive(Default)]
 pub struct Uses {
     /// The functions that it calls.
