@@ -1,11 +1,17 @@
 //! A few cases of each native layer, quick enough for an unoptimised build. `cargo xtask test` builds the
 //! command first, and runs these tests.
 
+#[allow(dead_code)] // The benchmarks generate more kinds.
+#[path = "../benches/history/mod.rs"]
+mod history;
+
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use consensus_playground::api::{Run, Verdict, check_history};
+use consensus_playground::explore::spec::{ModelSpace, TwoPhaseCommitModel};
+use consensus_playground::explore::{Breadth, Limits, Progress};
 use consensus_playground::scenario::{presets, text, transcript};
 
 /// The protocols that the playground began with. Each of their rules has a scenario that breaks without it.
@@ -48,6 +54,31 @@ fn a_sample_of_the_other_scenarios_has_its_transcripts() {
 }
 
 #[test]
+fn a_printed_scenario_reads_back_unchanged() {
+    for presets::Preset { id, text } in presets::all().into_iter().filter(|it| is_first(it.id)) {
+        let scenario = text::parse(text).unwrap();
+        assert!(text::parse(&text::print(&scenario)).unwrap() == scenario, "{id}");
+    }
+}
+
+#[test]
+fn a_cut_link_stays_cut_until_it_is_healed() {
+    let delivers = |faults, receiver| {
+        let mut run = Run::parse("protocol raft\nnodes 3\nwithout pre-vote").unwrap();
+        run.step(&format!("timeout n1 election\n{faults}")).unwrap();
+        run.step(&format!("deliver n1->{receiver}")).is_ok()
+    };
+    for (faults, expected) in [
+        ("cut n2->n1", [true, true]),
+        ("cut n1->n2\ncut n1->n3", [false, false]),
+        ("partition n1\nheal n1->n2", [true, false]),
+        ("partition n1\nheal", [true, true]),
+    ] {
+        assert_eq!(["n2", "n3"].map(|receiver| delivers(faults, receiver)), expected, "{faults}");
+    }
+}
+
+#[test]
 fn a_sample_of_the_stored_links_replays() {
     let mut files = Vec::from_iter(fs::read_dir(root().join("tests/stored/links/runs")).unwrap());
     files.sort_by_key(|file| file.as_ref().unwrap().path());
@@ -81,6 +112,38 @@ fn a_search_finds_a_counterexample_or_ends_with_a_pass() {
 }
 
 #[test]
+fn a_depth_limit_admits_a_counterexample_of_exactly_that_length() {
+    let run = Run::parse("protocol raft\nnodes 3\nwithout vote-once-per-term pre-vote").unwrap();
+    let length_within = |depth: u64| {
+        let search = run.explore().budget("timers=2").option("depth", &depth.to_string());
+        search.finish().unwrap().counterexample().map(|found| found.run().actions())
+    };
+    let length = length_within(20).expect("a counterexample");
+    assert_eq!([length, length - 1].map(length_within), [Some(length), None]);
+}
+
+#[test]
+fn a_search_visits_the_published_number_of_states() {
+    let model = ModelSpace(Box::new(TwoPhaseCommitModel::new(3).unwrap()));
+    let mut search = Breadth::new(model, Limits::default());
+    while search.advance(100) == Progress::Running {}
+    assert_eq!((search.counts().distinct, search.counts().generated), (288, 1_146));
+}
+
+#[test]
+fn histories_of_correct_stores_hold() {
+    let shape = history::Shape { operations: 120, clients: 4, keys: 4, seed: 1 };
+    for (text, model) in [
+        (history::register(shape), "linearizable"),
+        (history::key_value(shape), "linearizable"),
+        (history::queue(shape), "linearizable"),
+        (history::transactions(shape, true), "serializable"),
+    ] {
+        assert_eq!(check_history(&text, model).unwrap(), Verdict::Holds, "{text}");
+    }
+}
+
+#[test]
 fn a_stale_read_is_not_linearizable() {
     let verdict = |found| {
         let write = r#"{"client":1,"call":0,"return":1,"do":"write","value":"1"}"#;
@@ -96,6 +159,7 @@ fn each_main_command_ends_with_its_verdict() {
     let binary = std::env::var_os("PLAYGROUND_BINARY").expect("run `cargo xtask test`");
     for (line, status, words) in [
         ("run raft/figure-8", 0, "holds: "),
+        ("run tests/stored/files/unmet.txt", 1, "unmet.txt:3"),
         ("check tests/stored/files/unmet.txt", 1, "violated: "),
         ("history tests/stored/files/stale.csv", 1, "violated: "),
         ("sql tests/stored/files/orders.sql --level postgresql/read-committed", 0, "13.50"),
