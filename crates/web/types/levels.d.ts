@@ -13,11 +13,11 @@ run: string,
 };
 
 /**
- * An entry, row, step or member.
+ * A piece of text with a colour and a state, which shows a log entry, a table row, a step or a member.
  */
 export type Cell = {
 /**
- * Its first index, or the node that it is.
+ * The first index that the cell covers, or the node that it represents.
  */
 at: number,
 /**
@@ -33,7 +33,7 @@ text: string,
  */
 note: string,
 /**
- * The period whose colour it has; zero for none.
+ * The epoch (term, ballot or view) that determines the colour; zero for none.
  */
 colour: number,
 /**
@@ -43,13 +43,13 @@ state: CellState,
 };
 
 /**
- * States look alike in all parts.
+ * The state of an element, which is drawn the same way in all parts of a picture.
  */
 export type CellState = "settled" | "open" | "missing" | "gone" | "bad" | "conflict" | "now" | "locked";
 
 export type LevelName = {
 /**
- * Such as a database; may be empty.
+ * The family that the isolation level belongs to, such as a database's name; may be empty.
  */
 family: string, name: string,
 };

@@ -30,7 +30,7 @@ title: string, text: string,
 };
 
 /**
- * States look alike in all parts.
+ * The state of an element, which is drawn the same way in all parts of a picture.
  */
 export type CellState = "settled" | "open" | "missing" | "gone" | "bad" | "conflict" | "now" | "locked";
 
@@ -50,11 +50,11 @@ export type Client = {
  */
 request: Array<string>,
 /**
- * That the client is blocked, or the fault of its last answer.
+ * A warning that the client is blocked, or about what was wrong with its last reply.
  */
 warning: string,
 /**
- * True if the client is beside the point at this step.
+ * True if the client is of no interest at this step.
  */
 isBystander: boolean,
 /**
@@ -68,13 +68,13 @@ answerLines: Array<string>,
  */
 export type Edge = { from: number, to: number,
 /**
- * Counted from 1. The level is also the colour.
+ * The edge's level in the tree, counted from 1. It also determines the colour.
  */
 level: number,
 };
 
 /**
- * The entry at one index, or a fold of the indexes from `first` to `last`.
+ * The log entry at one index, or a collapsed range of entries from `first` to `last`.
  */
 export type Entry = { id: string, first: number, last: number, text: string,
 /**
@@ -90,7 +90,7 @@ number: number | null, note: string,
  */
 noteLines: Array<string>,
 /**
- * True for a fold that cannot be opened, such as a snapshot.
+ * True for a collapsed range that cannot be expanded, such as a snapshot.
  */
 isSealed: boolean,
 /**
@@ -107,7 +107,7 @@ export type FormerOwner = { text: string, colour: number,
  */
 export type Group = { id: string,
 /**
- * Between rows the name may be empty, for a band without a label.
+ * The group's label. In the `Rows` arrangement it may be empty, which draws an unlabelled band.
  */
 name: string, note: string,
 /**
@@ -115,7 +115,7 @@ name: string, note: string,
  */
 members: Array<number>, nodes: Array<number>,
 /**
- * Between rows, the index that the group encloses; none for whole rows.
+ * In the `Rows` arrangement, the log index that the group encloses; `None` to enclose whole rows.
  */
 index: number | null, colour: number, isBad: boolean,
 /**
@@ -129,7 +129,7 @@ overlap: Overlap | null,
 };
 
 /**
- * The headings of log columns that are each decided by themselves, from index 1.
+ * The column headings of a log in which each index is decided independently, starting at index 1.
  */
 export type Headings = { id: string, name: string, columns: Array<Label>,
 /**
@@ -149,7 +149,7 @@ gaps: Array<Link>, isStopped: boolean, text: string, note: string, colour: numbe
 };
 
 /**
- * A key lies just before its tick.
+ * A key on the hash ring. It lies just before the position `tick`.
  */
 export type Key = { text: string, tick: number, colour: number, isMoved: boolean,
 };
@@ -163,11 +163,11 @@ export type KindStyle = {
  */
 senderTier: number | null, receiverTier: number | null,
 /**
- * The number of the step on the track that such a message belongs to.
+ * The number of the protocol step, in the picture's `Track`, that messages of this kind belong to.
  */
 step: number | null,
 /**
- * True if such messages are beside the point at this step.
+ * True if messages of this kind are of no interest at this step.
  */
 isBackground: boolean,
 };
@@ -198,11 +198,13 @@ name: string, summary: string,
  */
 offset: number,
 /**
- * True if the colours of entries are periods, which an entry without a note names.
+ * True if the entries' colours stand for epochs (terms, ballots or views). An entry without a note
+ * then shows its epoch.
  */
 showsPeriods: boolean,
 /**
- * An entry that is gone may share its index with the entry that replaced it.
+ * The entries. An overwritten entry (state `Gone`) may share its index with the entry that replaced
+ * it.
  */
 entries: Array<Entry>,
 };
@@ -224,7 +226,7 @@ legendAfter: Array<string>,
 export type MarkState = "settled" | "open" | "bad";
 
 /**
- * A row for each node with its beliefs about all nodes, above the truth.
+ * A table with a row for each node's beliefs about all nodes, and a final row with the actual state.
  */
 export type Matrix = { id: string, columns: Array<MatrixCell>, rows: Array<MatrixRow>, truth: MatrixRow,
 };
@@ -239,7 +241,7 @@ export type MatrixRow = { heading: MatrixCell, cells: Array<MatrixCell>,
 };
 
 /**
- * A node in a line. The ends of the line have texts.
+ * A node in the `Line` arrangement. The nodes at both ends have a label in `text`.
  */
 export type Member = { node: number, text: string, note: string,
 };
@@ -257,7 +259,8 @@ label: Label | null,
  */
 text: string, shorter: Array<string>, isMuted: boolean,
 /**
- * Between two rows: the index of the one entry that the message is about, which both logs have.
+ * In the `Rows` arrangement, the index of the single log entry that the message refers to, which
+ * both logs have.
  */
 entry: number | null,
 };
@@ -289,7 +292,8 @@ export type Part = { "kind": "table" } & Table | { "kind": "log" } & Log | { "ki
  */
 export type Picture = {
 /**
- * The page sets `sites` and `sessions` once it has loaded their figures.
+ * How the tiles are placed. The page overrides this with `sites` or `sessions` once it has loaded
+ * the code for those figures.
  */
 arrangement: Arrangement | "sites" | "sessions",
 /**
@@ -310,11 +314,11 @@ tiles: Array<Tile>,
  */
 parts: Array<Part>,
 /**
- * By kind of message; kinds beyond the end have the default style.
+ * The style of each kind of message, indexed by kind. Kinds beyond the end have the default style.
  */
 kinds: Array<KindStyle>,
 /**
- * The most important trace comes first.
+ * Arrows other than messages in flight, the most important first.
  */
 traces: Array<Trace>,
 /**
@@ -322,7 +326,7 @@ traces: Array<Trace>,
  */
 messages: Array<MessageStyle>,
 /**
- * By client; clients beyond the end have the defaults.
+ * What the figure adds to each client, indexed by client. Clients beyond the end have the defaults.
  */
 clients: Array<Client>,
 /**
@@ -362,7 +366,8 @@ hasTable: boolean,
  */
 isTable: boolean,
 /**
- * True if the run was derived from the table's scenario, as a cell's run is.
+ * True if the run was derived from the scenario that declares a table of designs, such as the run
+ * behind one cell of that table.
  */
 isCell: boolean,
 /**
@@ -382,7 +387,8 @@ isDesign: boolean,
  */
 isDeclared: boolean,
 /**
- * For each command of a source: `action`, `plain` if it takes no argument, or else `about`.
+ * The kind of each command that the protocol's source code defines: `action` for a node's own
+ * action, `plain` for a command without an argument, or else `about`.
  */
 commands: Array<string>,
 };
@@ -393,7 +399,7 @@ commands: Array<string>,
 export type Priority = "required" | "normal" | "optional";
 
 /**
- * One timer of each node, side by side.
+ * A panel that compares one timer of each node, side by side.
  */
 export type Race = { id: string, name: string, note: string,
 /**
@@ -403,11 +409,11 @@ frozenMs: number | null, timers: Array<Timer>, marks: Array<TimerMark>,
 };
 
 /**
- * A hash ring. Ticks and keys have the colour of their owner.
+ * A hash ring. Its positions (`ticks`) and keys have the colour of the node that owns them.
  */
 export type Ring = { id: string,
 /**
- * Counts the keys that move; empty if no tick has changed its owner.
+ * A title that states how many keys move; empty if no position on the ring has changed its owner.
  */
 title: string, note: string, ticks: Array<Tick>, members: Array<RingMember>, keys: Array<Key>,
 };
@@ -421,7 +427,7 @@ export type Row = { id: string,
  */
 version: string, text: string, note: string,
 /**
- * The number of a step on the track, which stands before the note.
+ * The number of a protocol step in the picture's `Track`, shown before the note.
  */
 step: number | null,
 /**
@@ -459,26 +465,26 @@ capacity: number, style: TableStyle, rows: Array<Row>,
 export type TableStyle = "remarks" | "values" | "columns";
 
 /**
- * The answers that a node has counted.
+ * The votes or acknowledgements that a node has collected.
  */
 export type Tally = { id: string,
 /**
- * Empty for a tally that is only counted in the header of its card.
+ * The tally's label. Empty if only its count is shown, in the header of the node's tile.
  */
 name: string,
 /**
- * Zero while nothing is counted.
+ * The number of slots drawn for answers; zero while the node collects none.
  */
 slots: number, count: number,
 /**
- * Empty if only the count is known.
+ * The nodes that have answered; empty if only their number is known.
  */
 voters: Array<number>, isReached: boolean, colour: number,
 };
 
 export type Tick = { text: string, colour: number,
 /**
- * Set if the last change of members gave the tick another owner.
+ * The previous owner of this ring position, if the last membership change reassigned it.
  */
 former: FormerOwner | null,
 };
@@ -488,7 +494,8 @@ former: FormerOwner | null,
  */
 export type Tile = { id: string, node: number,
 /**
- * In a line, tier 0 stands apart. Lanes are ordered by tier.
+ * The tier that the tile belongs to. The `Line` arrangement draws tier 0 apart from the line, and
+ * `Lanes` sorts the lanes by tier.
  */
 tier: number,
 /**
@@ -501,7 +508,7 @@ status: Array<string>, chip: Chip,
  */
 colour: number,
 /**
- * False for a crashed node.
+ * True if the node is drawn as a leader. Always false for a crashed node.
  */
 isLeader: boolean, isCandidate: boolean,
 /**
@@ -521,13 +528,14 @@ isAside: boolean, isByzantine: boolean,
  */
 editor: string | null,
 /**
- * From the top. Their kinds and capacities stay the same through a run, so that nodes do not move.
+ * The contents of the tile, from top to bottom. Their kinds and capacities stay the same through a
+ * run, so that nodes do not move.
  */
 parts: Array<Part>,
 };
 
 /**
- * A timer that does not run has both times at zero.
+ * One node's timer in a `Race`. Both times are zero if the timer is not running.
  */
 export type Timer = { armedMs: number, dueMs: number, text: string, note: string, isWinner: boolean,
 };
@@ -539,15 +547,16 @@ export type TimerMark = { node: number, ms: number, text: string,
 };
 
 /**
- * An arrow between two endpoints that is no message in flight.
+ * An arrow between two endpoints that shows something other than a message in flight, such as a
+ * delivered or lost message.
  */
 export type Trace = { from: number, to: number, kind: TraceKind, messageKind: number | null, label: Label,
 /**
- * The number of a step on the track, which stands before the label.
+ * The number of a protocol step in the picture's `Track`, shown before the label.
  */
 step: number | null,
 /**
- * Between two rows: the index of the one entry that the message was about.
+ * In the `Rows` arrangement, the index of the single log entry that the message referred to.
  */
 entry: number | null,
 };

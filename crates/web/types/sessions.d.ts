@@ -23,7 +23,7 @@ level: LevelChip, cells: Array<AnomalyCell>,
 };
 
 /**
- * States look alike in all parts.
+ * The state of an element, which is drawn the same way in all parts of a picture.
  */
 export type CellState = "settled" | "open" | "missing" | "gone" | "bad" | "conflict" | "now" | "locked";
 

@@ -1,7 +1,7 @@
 // Written from the Rust types by their tests; do not edit.
 
 /**
- * A quorum by size.
+ * The name and size of a quorum.
  */
 export type Quorum = {
 /**

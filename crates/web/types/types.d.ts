@@ -76,7 +76,7 @@ text: string,
  */
 state: string,
 /**
- * True if that is the state in which it happens.
+ * True if the action leaves the cluster's fingerprint unchanged.
  */
 same: boolean,
 /**
@@ -84,7 +84,7 @@ same: boolean,
  */
 sent: number,
 /**
- * The invariants that it breaks.
+ * The invariants that the action violates.
  */
 violated: Array<string>,
 };
@@ -110,7 +110,7 @@ to: number,
  */
 text: string,
 /**
- * The period whose colour it has.
+ * The epoch (term, ballot or view) that determines the arrow's colour.
  */
 period: number,
 /**
@@ -118,11 +118,13 @@ period: number,
  */
 isForged: boolean,
 /**
- * True if it carries the figure's idea, false if others do; `None` where all messages count alike.
+ * True if the message is one that the figure emphasises, false if it is secondary; `None` if the figure
+ * treats all messages alike.
  */
 isMain: boolean | null,
 /**
- * Its phase: a name, a remark, and at `at` the number that sorts the phases.
+ * The protocol phase of the message: the cell holds its name, a remark, and in `at` the sort key of the
+ * phase.
  */
 phase: Cell | null,
 };
@@ -136,7 +138,7 @@ export type Assignment = {
  */
 id: string | null,
 /**
- * The instruction; English stands in for missing Chinese.
+ * The task's instructions. The English text is used if there is no Chinese one.
  */
 about: Words,
 /**
@@ -349,29 +351,29 @@ covers: Array<number>,
 };
 
 /**
- * One limit of a verdict.
+ * A limitation of a verdict: something that was not checked, or an assumption.
  */
 export type Caveat = {
 /**
- * A stable word for programs; `docs/search-reference.md` lists them.
+ * A stable, machine-readable identifier; `docs/search-reference.md` lists them.
  */
 kind: string,
 /**
- * A sentence.
+ * The explanation for the user.
  */
 text: Phrase,
 /**
- * True if something declared was not checked, so that finding nothing is no pass.
+ * True if something declared was not checked, so that finding no violation does not count as a pass.
  */
 inconclusive: boolean,
 };
 
 /**
- * An entry, row, step or member.
+ * A piece of text with a colour and a state, which shows a log entry, a table row, a step or a member.
  */
 export type Cell = {
 /**
- * Its first index, or the node that it is.
+ * The first index that the cell covers, or the node that it represents.
  */
 at: number,
 /**
@@ -387,7 +389,7 @@ text: string,
  */
 note: string,
 /**
- * The period whose colour it has; zero for none.
+ * The epoch (term, ballot or view) that determines the colour; zero for none.
  */
 colour: number,
 /**
@@ -397,7 +399,7 @@ state: CellState,
 };
 
 /**
- * States look alike in all parts.
+ * The state of an element, which is drawn the same way in all parts of a picture.
  */
 export type CellState = "settled" | "open" | "missing" | "gone" | "bad" | "conflict" | "now" | "locked";
 
@@ -418,7 +420,7 @@ goal: string,
  */
 hint: Words,
 /**
- * Steps that reach it from there.
+ * Scenario steps that reach the goal from the end of `start`.
  */
 solution: string,
 };
@@ -428,7 +430,7 @@ solution: string,
  */
 export type Chapter = {
 /**
- * Its name in addresses and in what a page remembers.
+ * The chapter's identifier in URLs and in the progress that the page stores.
  */
 id: string,
 /**
@@ -464,7 +466,8 @@ export type Choice = {
  */
 say: Words,
 /**
- * When it is right: goals, one a line, all of which hold at the moment that answers the question.
+ * The conditions under which this choice is correct: goals, one per line, that must all hold at the step
+ * that answers the question.
  */
 when: string,
 };
@@ -604,7 +607,7 @@ node: number | null, rules: Array<CodeRule>, changes: Array<CodeChange>, fields:
 };
 
 /**
- * Something an operator can tell one node to do about another.
+ * A command that an operator can give to one node, with another node as its argument.
  */
 export type CommandKind = {
 /**
@@ -618,19 +621,19 @@ text: string,
 };
 
 /**
- * A run in every form that people and programs read.
+ * A found run in all its output formats: as a scenario, as text, as a link and as a list of actions.
  */
 export type Counterexample = {
 /**
- * Its text.
+ * The text of the scenario.
  */
 text: string,
 /**
- * Its link.
+ * The scenario, encoded as a shareable link.
  */
 link: string,
 /**
- * Its actions, each as a line of the scenario.
+ * The actions of the run, each as a line of the scenario.
  */
 lines: Array<Phrase>,
 };
@@ -806,19 +809,19 @@ why: string | null,
  */
 export type ExplorationView = {
 /**
- * [`Progress::word`].
+ * The status of the search, as [`Progress::word`] names it.
  */
 progress: string,
 /**
- * States that differ.
+ * The number of distinct states.
  */
 distinct: number,
 /**
- * States generated.
+ * The number of generated states, counting repeated ones.
  */
 generated: number,
 /**
- * The states on the longest of the shortest runs.
+ * The depth of the search: the number of states on the longest of the shortest runs to each state.
  */
 depth: number,
 /**
@@ -830,7 +833,8 @@ frontier: number,
  */
 tableBytes: number,
 /**
- * The transitions that were left out, in the order of the fields of [`Pruned`](crate::explore::Pruned).
+ * The numbers of pruned transitions for each reason, in the order of the fields of
+ * [`Pruned`](crate::explore::Pruned).
  */
 pruned: Array<number>,
 /**
@@ -838,24 +842,25 @@ pruned: Array<number>,
  */
 collisionsMillionths: number,
 /**
- * The budget within which this is so.
+ * The budget of the search, as text.
  */
 budget: string,
 /**
- * In which order states are looked at, in a word.
+ * The name of the search strategy.
  */
 search: string,
 /**
- * The number of different histories that were judged, and of those that stayed undecided as to
- * what was looked for.
+ * The number of distinct client histories that were checked for consistency, and the number of those
+ * that stayed undecided.
  */
 judged: [number, number],
 /**
- * The stable name of the property that is false, where one is.
+ * The stable name of the violated property, if any.
  */
 property: string | null,
 /**
- * Why it is false, or what goal was reached; nothing where nothing was found.
+ * The explanation of the violation, or a statement that the goal was reached. Absent if nothing was
+ * found.
  */
 why: Phrase | null,
 };
@@ -875,7 +880,7 @@ value: string,
 };
 
 /**
- * The arithmetic that a protocol's safety rests on, with the numbers of a cluster.
+ * The inequality that a protocol's safety depends on, evaluated for a cluster.
  */
 export type Formula = {
 /**
@@ -891,12 +896,12 @@ filled: string,
  */
 holds: boolean,
 /**
- * The consequence of its holding, or of its not holding.
+ * What follows from the formula being true, or from it being false.
  */
 meaning: string,
 /**
- * The quorums it speaks of, by name and size. Drawn as sets of nodes that are as far apart as
- * they can be: those that still meet are the nodes that carry the knowledge over.
+ * The quorums in the formula, by name and size. They are drawn with the smallest possible overlap, which
+ * shows the nodes that carry information from one quorum to the other.
  */
 quorums: Array<Quorum>,
 /**
@@ -906,7 +911,7 @@ voters: number,
 };
 
 /**
- * A handler and its use.
+ * A handler of a user-defined protocol, and how often it ran.
  */
 export type HandlerReport = {
 /**
@@ -914,7 +919,7 @@ export type HandlerReport = {
  */
 name: string,
 /**
- * The line on which that begins.
+ * The source line on which the handler's function begins.
  */
 line: number,
 /**
@@ -946,7 +951,7 @@ omitted: Array<Phrase>,
 };
 
 /**
- * A rule, and how a run that breaks without it is found.
+ * A known counterexample: a protocol rule, and the search that finds a violation when the rule is off.
  */
 export type Hunt = {
 /**
@@ -954,27 +959,28 @@ export type Hunt = {
  */
 protocol: string,
 /**
- * The rule's; or the counterexample's own, if it is found with all rules on.
+ * The name of the rule that is switched off, or the counterexample's own name if it is found with all
+ * rules on.
  */
 rule: string,
 /**
- * True if looking for it takes long enough to be left out of the ordinary tests.
+ * True if the search takes so long that the ordinary tests skip it.
  */
 isLarger: boolean,
 /**
- * The empty scenario from which a run is searched for, with the rule off.
+ * The text of the scenario from which the search starts. It disables the rule under test, if any.
  */
 text: string,
 /**
- * The lines of the request.
+ * The search options, one for each element.
  */
 request: Array<string>,
 /**
- * The property that breaks; `None` where the request's goals are reached instead.
+ * The violated property; `None` if the search reaches its goals instead.
  */
 property: string | null,
 /**
- * The number of actions of the run; where the search is a walk, the most of them.
+ * The number of actions in the counterexample. If the search is a random walk, this is an upper bound.
  */
 length: number,
 };
@@ -1002,7 +1008,7 @@ export type Invariant = {
  */
 id: string,
 /**
- * Its source.
+ * Where the invariant is stated in the literature.
  */
 source: string,
 /**
@@ -1016,7 +1022,7 @@ text: string,
  */
 export type Item = {
 /**
- * Its name in addresses and in what a page remembers.
+ * The item's identifier in URLs and in the progress that the page stores.
  */
 id: string,
 /**
@@ -1098,11 +1104,11 @@ at: number | null,
  */
 cause: string,
 /**
- * The message that ends here.
+ * The id of the message whose arrow ends at this step.
  */
 taken: number | null,
 /**
- * True if that message is lost.
+ * True if the message `taken` is lost rather than delivered.
  */
 isLost: boolean,
 /**
@@ -1152,11 +1158,11 @@ slot: number,
  */
 name: string,
 /**
- * Its words. A span that is `Missing` has ended.
+ * The mark's text and state. The state `Missing` ends a span.
  */
 cell: Cell,
 /**
- * The numbers that its kind needs.
+ * Numeric data whose meaning depends on `kind`.
  */
 numbers: Array<number>,
 };
@@ -1175,15 +1181,17 @@ export type Lanes = {
  */
 first: number,
 /**
- * The number of steps from there on that the caller has already.
+ * The number of steps, starting at `first`, that the caller already has.
  */
 known: number,
 /**
- * The first step, where the caller has it only as a later step of the page before.
+ * The event for step `first`, if the caller has that step only as a later step of the diagram's previous
+ * page.
  */
 opening: LaneEvent | null,
 /**
- * The steps after those. The first step of all holds the messages in flight and the state at that step.
+ * The steps after the `known` ones. The diagram's first step holds the messages in flight and the state
+ * at that step.
  */
 events: Array<LaneEvent>,
 /**
@@ -1286,7 +1294,7 @@ violated: Array<string>,
 };
 
 /**
- * A run that is told sentence by sentence.
+ * A lesson: a run with captions that explain it step by step.
  */
 export type Lesson = {
 /**
@@ -1294,7 +1302,7 @@ export type Lesson = {
  */
 scenario: string,
 /**
- * The sentences, by moment.
+ * The lesson's captions, in the order of the run.
  */
 steps: Array<Step>,
 };
@@ -1304,7 +1312,7 @@ steps: Array<Step>,
  */
 export type LogCell = {
 /**
- * Its place.
+ * The entry's index in the log.
  */
 index: number,
 /**
@@ -1316,7 +1324,7 @@ period: number,
  */
 text: string,
 /**
- * True if it is agreed for ever, as far as this node knows.
+ * True if this node knows that the entry is committed.
  */
 committed: boolean,
 };
@@ -1529,7 +1537,7 @@ newest: Newest | null,
 };
 
 /**
- * A node in words and tables.
+ * A node's state, formatted for display.
  */
 export type NodeView = {
 /**
@@ -1545,7 +1553,7 @@ shape: Shape,
  */
 period: number,
 /**
- * The two or three facts that matter, short enough to stand in the node.
+ * The two or three most important facts about the node, short enough to be shown inside it.
  */
 badges: Array<string>,
 /**
@@ -1630,7 +1638,8 @@ brief: string,
 };
 
 /**
- * A kind of operation: its word, and what belongs to it, in order. Forms are made from it.
+ * A kind of operation: its keyword and the names of its arguments, in order. Usage texts such as `put KEY
+ * VALUE` are generated from it.
  */
 export type OperationKind = {
 /**
@@ -1638,7 +1647,7 @@ export type OperationKind = {
  */
 name: string,
 /**
- * The parts after the word: `key`, `value`, `amount` and so on.
+ * The names of the arguments after the keyword: `key`, `value`, `amount` and so on.
  */
 parts: Array<string>,
 };
@@ -1682,7 +1691,7 @@ gaveUpIndex: number | null,
 };
 
 /**
- * The pace of a scenario after its steps.
+ * The scheduling mode in which a run continues after the scenario's steps.
  */
 export type Pace = "by-time" | "by-hand" | "at-random";
 
@@ -1778,7 +1787,8 @@ kind: QuizKind,
  */
 read: [string, string] | null,
 /**
- * The moment to ask at: after the faults and calls that nobody could foresee.
+ * The step at which to ask the question: after any faults and client requests that the user could not
+ * foresee.
  */
 from: number,
 /**
@@ -1790,7 +1800,7 @@ at: number,
  */
 choices: Array<string>,
 /**
- * The place of the choice that comes true.
+ * The index of the correct answer in `choices`.
  */
 right: number,
 };
@@ -1801,7 +1811,7 @@ right: number,
 export type QuizKind = "leader" | "read" | "change";
 
 /**
- * A quorum by size.
+ * The name and size of a quorum.
  */
 export type Quorum = {
 /**
@@ -1833,7 +1843,7 @@ stale: number,
 };
 
 /**
- * One search, and the end that it must come to.
+ * A requirement of a task: one search, and the result that the search must have.
  */
 export type Requirement = {
 /**
@@ -1855,7 +1865,7 @@ request: Array<string>,
 };
 
 /**
- * A sentence of the paper that its proof needs, with a switch.
+ * A rule from the protocol's paper that its correctness proof needs, and that the user can switch off.
  */
 export type Rule = {
 /**
@@ -1863,7 +1873,7 @@ export type Rule = {
  */
 id: string,
 /**
- * Its source.
+ * Where the rule is stated in the literature.
  */
 source: string,
 /**
@@ -1871,7 +1881,7 @@ source: string,
  */
 text: string,
 /**
- * The harm without it.
+ * A description of what goes wrong when the rule is switched off.
  */
 without: string,
 /**
@@ -1986,43 +1996,43 @@ depth: string,
 };
 
 /**
- * The options of a search.
+ * The available options of a search, and their defaults.
  */
 export type SearchOptions = {
 /**
- * The kinds of event, and how many of each there are when nothing is said.
+ * Each kind of event, with its count in the default budget.
  */
 budget: Array<[string, number]>,
 /**
- * The operations on offer when nothing is said.
+ * The operations that clients may call by default.
  */
 offers: Array<string>,
 /**
- * The names of the timers that may be silent, in the order of the protocol's descriptor.
+ * The names of the timers that can be kept from firing, in the order of the protocol's descriptor.
  */
 timers: Array<string>,
 /**
- * The usual length of a wait, in milliseconds.
+ * The default length of a wait, in milliseconds.
  */
 waitMs: number,
 /**
- * The usual seed of random walks.
+ * The default seed of random walks.
  */
 seed: number,
 /**
- * The most distinct states when nothing is said.
+ * The default limit on distinct states.
  */
 states: number,
 /**
- * In which order states can be looked at; the first one is usual.
+ * The names of the search strategies; the first is the default.
  */
 searches: [string, string, string, string, string, string],
 /**
- * The properties that can be demanded of every state; the first one is usual.
+ * The names of the properties that can be checked in every state; the first is the default.
  */
 properties: Array<string>,
 /**
- * The reductions.
+ * The names of the state-space reductions that can be switched off.
  */
 reductions: Array<string>,
 };
@@ -2058,11 +2068,11 @@ export type SearchReport = {
  */
 properties: Array<PropertyReport>,
 /**
- * The model that was searched, in sentences.
+ * The assumptions of the search, as sentences for the user.
  */
 assumptions: Array<Phrase>,
 /**
- * What lay outside it, in sentences.
+ * What the search did not try, as sentences for the user.
  */
 notTried: Array<Phrase>,
 /**
@@ -2070,15 +2080,16 @@ notTried: Array<Phrase>,
  */
 budget: Array<[string, number]>,
 /**
- * The kinds that it lacks, and that could have happened.
+ * The kinds of event that apply to the protocol but have a budget of zero.
  */
 absentKinds: Array<string>,
 /**
- * The sentences above that restate those two, for a reader who shows them in another way.
+ * The sentences of `assumptions` and `not_tried` that restate `budget` and `absent_kinds`, so that a
+ * caller that displays the budget in another way can omit them.
  */
 budgetSentences: Array<Phrase>,
 /**
- * The handlers of source code, by line.
+ * The handlers of a user-defined protocol, sorted by source line.
  */
 handlers: Array<HandlerReport>,
 /**
@@ -2202,7 +2213,7 @@ restHigh: string,
 };
 
 /**
- * The drawing of a role. Append only.
+ * The outline with which a node's role is drawn. Append only.
  */
 export type Shape = "plain" | "double" | "dashed" | "dotted";
 
@@ -2212,7 +2223,7 @@ export type Shape = "plain" | "double" | "dashed" | "dotted";
 export type Status = "up" | "paused" | "down";
 
 /**
- * A sentence and the moment that it is about.
+ * One caption of a lesson, and the point in the run that it describes.
  */
 export type Step = {
 /**
@@ -2224,7 +2235,7 @@ at: number,
  */
 say: Words,
 /**
- * The question that is asked at the moment before, and answered by this one.
+ * The question that is asked at the lesson's previous step and answered at this one.
  */
 question: Question | null,
 };
@@ -2259,11 +2270,12 @@ sent: Array<string>,
  */
 missed: Array<string>,
 /**
- * The first later step that depends on it, from one; `None` where only the last state does.
+ * The number, counted from one, of the first later step that depends on this step; `None` if only the
+ * final state does.
  */
 neededBy: number | null,
 /**
- * True if that step is impossible without it, false if it has another effect.
+ * True if the step `needed_by` is impossible without this step, false if it only has a different effect.
  */
 enables: boolean,
 };
@@ -2299,7 +2311,7 @@ staleness: Array<ReadsAfter>,
 export type Task = { "lesson": Lesson } | { "challenge": Challenge } | { "exercise": Exercise };
 
 /**
- * The facts that the `#:` lines of source code give.
+ * The information that an editor takes from the `#:` lines of a task's source code.
  */
 export type TaskMarks = {
 /**
