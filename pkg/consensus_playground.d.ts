@@ -78,7 +78,7 @@ export type After = {
      */
     state: string,
     /**
-     * True if that is the state in which it happens.
+     * True if the action leaves the cluster's fingerprint unchanged.
      */
     same: boolean,
     /**
@@ -86,7 +86,7 @@ export type After = {
      */
     sent: number,
     /**
-     * The invariants that it breaks.
+     * The invariants that the action violates.
      */
     violated: Array<string>,
 };
@@ -112,7 +112,7 @@ export type Arrow = {
      */
     text: string,
     /**
-     * The period whose colour it has.
+     * The epoch (term, ballot or view) that determines the arrow's colour.
      */
     period: number,
     /**
@@ -120,11 +120,13 @@ export type Arrow = {
      */
     isForged: boolean,
     /**
-     * True if it carries the figure's idea, false if others do; `None` where all messages count alike.
+     * True if the message is one that the figure emphasises, false if it is secondary; `None` if the figure
+     * treats all messages alike.
      */
     isMain: boolean | null,
     /**
-     * Its phase: a name, a remark, and at `at` the number that sorts the phases.
+     * The protocol phase of the message: the cell holds its name, a remark, and in `at` the sort key of the
+     * phase.
      */
     phase: Cell | null,
 };
@@ -138,7 +140,7 @@ export type Assignment = {
      */
     id: string | null,
     /**
-     * The instruction; English stands in for missing Chinese.
+     * The task's instructions. The English text is used if there is no Chinese one.
      */
     about: Words,
     /**
@@ -351,29 +353,29 @@ export type BudgetLevel = {
 };
 
 /**
- * One limit of a verdict.
+ * A limitation of a verdict: something that was not checked, or an assumption.
  */
 export type Caveat = {
     /**
-     * A stable word for programs; `docs/search-reference.md` lists them.
+     * A stable, machine-readable identifier; `docs/search-reference.md` lists them.
      */
     kind: string,
     /**
-     * A sentence.
+     * The explanation for the user.
      */
     text: Phrase,
     /**
-     * True if something declared was not checked, so that finding nothing is no pass.
+     * True if something declared was not checked, so that finding no violation does not count as a pass.
      */
     inconclusive: boolean,
 };
 
 /**
- * An entry, row, step or member.
+ * A piece of text with a colour and a state, which shows a log entry, a table row, a step or a member.
  */
 export type Cell = {
     /**
-     * Its first index, or the node that it is.
+     * The first index that the cell covers, or the node that it represents.
      */
     at: number,
     /**
@@ -389,7 +391,7 @@ export type Cell = {
      */
     note: string,
     /**
-     * The period whose colour it has; zero for none.
+     * The epoch (term, ballot or view) that determines the colour; zero for none.
      */
     colour: number,
     /**
@@ -399,7 +401,7 @@ export type Cell = {
 };
 
 /**
- * States look alike in all parts.
+ * The state of an element, which is drawn the same way in all parts of a picture.
  */
 export type CellState = "settled" | "open" | "missing" | "gone" | "bad" | "conflict" | "now" | "locked";
 
@@ -420,7 +422,7 @@ export type Challenge = {
      */
     hint: Words,
     /**
-     * Steps that reach it from there.
+     * Scenario steps that reach the goal from the end of `start`.
      */
     solution: string,
 };
@@ -430,7 +432,7 @@ export type Challenge = {
  */
 export type Chapter = {
     /**
-     * Its name in addresses and in what a page remembers.
+     * The chapter's identifier in URLs and in the progress that the page stores.
      */
     id: string,
     /**
@@ -466,7 +468,8 @@ export type Choice = {
      */
     say: Words,
     /**
-     * When it is right: goals, one a line, all of which hold at the moment that answers the question.
+     * The conditions under which this choice is correct: goals, one per line, that must all hold at the step
+     * that answers the question.
      */
     when: string,
 };
@@ -606,7 +609,7 @@ node: number | null, rules: Array<CodeRule>, changes: Array<CodeChange>, fields:
 };
 
 /**
- * Something an operator can tell one node to do about another.
+ * A command that an operator can give to one node, with another node as its argument.
  */
 export type CommandKind = {
     /**
@@ -620,19 +623,19 @@ export type CommandKind = {
 };
 
 /**
- * A run in every form that people and programs read.
+ * A found run in all its output formats: as a scenario, as text, as a link and as a list of actions.
  */
 export type Counterexample = {
     /**
-     * Its text.
+     * The text of the scenario.
      */
     text: string,
     /**
-     * Its link.
+     * The scenario, encoded as a shareable link.
      */
     link: string,
     /**
-     * Its actions, each as a line of the scenario.
+     * The actions of the run, each as a line of the scenario.
      */
     lines: Array<Phrase>,
 };
@@ -808,19 +811,19 @@ export type ExpectationView = {
  */
 export type ExplorationView = {
     /**
-     * [`Progress::word`].
+     * The status of the search, as [`Progress::word`] names it.
      */
     progress: string,
     /**
-     * States that differ.
+     * The number of distinct states.
      */
     distinct: number,
     /**
-     * States generated.
+     * The number of generated states, counting repeated ones.
      */
     generated: number,
     /**
-     * The states on the longest of the shortest runs.
+     * The depth of the search: the number of states on the longest of the shortest runs to each state.
      */
     depth: number,
     /**
@@ -832,7 +835,8 @@ export type ExplorationView = {
      */
     tableBytes: number,
     /**
-     * The transitions that were left out, in the order of the fields of [`Pruned`](crate::explore::Pruned).
+     * The numbers of pruned transitions for each reason, in the order of the fields of
+     * [`Pruned`](crate::explore::Pruned).
      */
     pruned: Array<number>,
     /**
@@ -840,24 +844,25 @@ export type ExplorationView = {
      */
     collisionsMillionths: number,
     /**
-     * The budget within which this is so.
+     * The budget of the search, as text.
      */
     budget: string,
     /**
-     * In which order states are looked at, in a word.
+     * The name of the search strategy.
      */
     search: string,
     /**
-     * The number of different histories that were judged, and of those that stayed undecided as to
-     * what was looked for.
+     * The number of distinct client histories that were checked for consistency, and the number of those
+     * that stayed undecided.
      */
     judged: [number, number],
     /**
-     * The stable name of the property that is false, where one is.
+     * The stable name of the violated property, if any.
      */
     property: string | null,
     /**
-     * Why it is false, or what goal was reached; nothing where nothing was found.
+     * The explanation of the violation, or a statement that the goal was reached. Absent if nothing was
+     * found.
      */
     why: Phrase | null,
 };
@@ -877,7 +882,7 @@ export type Field = {
 };
 
 /**
- * The arithmetic that a protocol's safety rests on, with the numbers of a cluster.
+ * The inequality that a protocol's safety depends on, evaluated for a cluster.
  */
 export type Formula = {
     /**
@@ -893,12 +898,12 @@ export type Formula = {
      */
     holds: boolean,
     /**
-     * The consequence of its holding, or of its not holding.
+     * What follows from the formula being true, or from it being false.
      */
     meaning: string,
     /**
-     * The quorums it speaks of, by name and size. Drawn as sets of nodes that are as far apart as
-     * they can be: those that still meet are the nodes that carry the knowledge over.
+     * The quorums in the formula, by name and size. They are drawn with the smallest possible overlap, which
+     * shows the nodes that carry information from one quorum to the other.
      */
     quorums: Array<Quorum>,
     /**
@@ -908,7 +913,7 @@ export type Formula = {
 };
 
 /**
- * A handler and its use.
+ * A handler of a user-defined protocol, and how often it ran.
  */
 export type HandlerReport = {
     /**
@@ -916,7 +921,7 @@ export type HandlerReport = {
      */
     name: string,
     /**
-     * The line on which that begins.
+     * The source line on which the handler's function begins.
      */
     line: number,
     /**
@@ -948,7 +953,7 @@ export type HistoryFiles = {
 };
 
 /**
- * A rule, and how a run that breaks without it is found.
+ * A known counterexample: a protocol rule, and the search that finds a violation when the rule is off.
  */
 export type Hunt = {
     /**
@@ -956,27 +961,28 @@ export type Hunt = {
      */
     protocol: string,
     /**
-     * The rule's; or the counterexample's own, if it is found with all rules on.
+     * The name of the rule that is switched off, or the counterexample's own name if it is found with all
+     * rules on.
      */
     rule: string,
     /**
-     * True if looking for it takes long enough to be left out of the ordinary tests.
+     * True if the search takes so long that the ordinary tests skip it.
      */
     isLarger: boolean,
     /**
-     * The empty scenario from which a run is searched for, with the rule off.
+     * The text of the scenario from which the search starts. It disables the rule under test, if any.
      */
     text: string,
     /**
-     * The lines of the request.
+     * The search options, one for each element.
      */
     request: Array<string>,
     /**
-     * The property that breaks; `None` where the request's goals are reached instead.
+     * The violated property; `None` if the search reaches its goals instead.
      */
     property: string | null,
     /**
-     * The number of actions of the run; where the search is a walk, the most of them.
+     * The number of actions in the counterexample. If the search is a random walk, this is an upper bound.
      */
     length: number,
 };
@@ -1004,7 +1010,7 @@ export type Invariant = {
      */
     id: string,
     /**
-     * Its source.
+     * Where the invariant is stated in the literature.
      */
     source: string,
     /**
@@ -1018,7 +1024,7 @@ export type Invariant = {
  */
 export type Item = {
     /**
-     * Its name in addresses and in what a page remembers.
+     * The item's identifier in URLs and in the progress that the page stores.
      */
     id: string,
     /**
@@ -1100,11 +1106,11 @@ export type LaneEvent = {
      */
     cause: string,
     /**
-     * The message that ends here.
+     * The id of the message whose arrow ends at this step.
      */
     taken: number | null,
     /**
-     * True if that message is lost.
+     * True if the message `taken` is lost rather than delivered.
      */
     isLost: boolean,
     /**
@@ -1154,11 +1160,11 @@ export type LaneMark = {
      */
     name: string,
     /**
-     * Its words. A span that is `Missing` has ended.
+     * The mark's text and state. The state `Missing` ends a span.
      */
     cell: Cell,
     /**
-     * The numbers that its kind needs.
+     * Numeric data whose meaning depends on `kind`.
      */
     numbers: Array<number>,
 };
@@ -1177,15 +1183,17 @@ export type Lanes = {
      */
     first: number,
     /**
-     * The number of steps from there on that the caller has already.
+     * The number of steps, starting at `first`, that the caller already has.
      */
     known: number,
     /**
-     * The first step, where the caller has it only as a later step of the page before.
+     * The event for step `first`, if the caller has that step only as a later step of the diagram's previous
+     * page.
      */
     opening: LaneEvent | null,
     /**
-     * The steps after those. The first step of all holds the messages in flight and the state at that step.
+     * The steps after the `known` ones. The diagram's first step holds the messages in flight and the state
+     * at that step.
      */
     events: Array<LaneEvent>,
     /**
@@ -1288,7 +1296,7 @@ export type LastView = {
 };
 
 /**
- * A run that is told sentence by sentence.
+ * A lesson: a run with captions that explain it step by step.
  */
 export type Lesson = {
     /**
@@ -1296,7 +1304,7 @@ export type Lesson = {
      */
     scenario: string,
     /**
-     * The sentences, by moment.
+     * The lesson's captions, in the order of the run.
      */
     steps: Array<Step>,
 };
@@ -1306,7 +1314,7 @@ export type Lesson = {
  */
 export type LogCell = {
     /**
-     * Its place.
+     * The entry's index in the log.
      */
     index: number,
     /**
@@ -1318,7 +1326,7 @@ export type LogCell = {
      */
     text: string,
     /**
-     * True if it is agreed for ever, as far as this node knows.
+     * True if this node knows that the entry is committed.
      */
     committed: boolean,
 };
@@ -1531,7 +1539,7 @@ export type NodeFrame = {
 };
 
 /**
- * A node in words and tables.
+ * A node's state, formatted for display.
  */
 export type NodeView = {
     /**
@@ -1547,7 +1555,7 @@ export type NodeView = {
      */
     period: number,
     /**
-     * The two or three facts that matter, short enough to stand in the node.
+     * The two or three most important facts about the node, short enough to be shown inside it.
      */
     badges: Array<string>,
     /**
@@ -1632,7 +1640,8 @@ export type OpenFrame = {
 };
 
 /**
- * A kind of operation: its word, and what belongs to it, in order. Forms are made from it.
+ * A kind of operation: its keyword and the names of its arguments, in order. Usage texts such as `put KEY
+ * VALUE` are generated from it.
  */
 export type OperationKind = {
     /**
@@ -1640,7 +1649,7 @@ export type OperationKind = {
      */
     name: string,
     /**
-     * The parts after the word: `key`, `value`, `amount` and so on.
+     * The names of the arguments after the keyword: `key`, `value`, `amount` and so on.
      */
     parts: Array<string>,
 };
@@ -1684,7 +1693,7 @@ export type OperationView = {
 };
 
 /**
- * The pace of a scenario after its steps.
+ * The scheduling mode in which a run continues after the scenario's steps.
  */
 export type Pace = "by-time" | "by-hand" | "at-random";
 
@@ -1780,7 +1789,8 @@ export type Quiz = {
      */
     read: [string, string] | null,
     /**
-     * The moment to ask at: after the faults and calls that nobody could foresee.
+     * The step at which to ask the question: after any faults and client requests that the user could not
+     * foresee.
      */
     from: number,
     /**
@@ -1792,7 +1802,7 @@ export type Quiz = {
      */
     choices: Array<string>,
     /**
-     * The place of the choice that comes true.
+     * The index of the correct answer in `choices`.
      */
     right: number,
 };
@@ -1803,7 +1813,7 @@ export type Quiz = {
 export type QuizKind = "leader" | "read" | "change";
 
 /**
- * A quorum by size.
+ * The name and size of a quorum.
  */
 export type Quorum = {
     /**
@@ -1835,7 +1845,7 @@ export type ReadsAfter = {
 };
 
 /**
- * One search, and the end that it must come to.
+ * A requirement of a task: one search, and the result that the search must have.
  */
 export type Requirement = {
     /**
@@ -1857,7 +1867,7 @@ export type Requirement = {
 };
 
 /**
- * A sentence of the paper that its proof needs, with a switch.
+ * A rule from the protocol's paper that its correctness proof needs, and that the user can switch off.
  */
 export type Rule = {
     /**
@@ -1865,7 +1875,7 @@ export type Rule = {
      */
     id: string,
     /**
-     * Its source.
+     * Where the rule is stated in the literature.
      */
     source: string,
     /**
@@ -1873,7 +1883,7 @@ export type Rule = {
      */
     text: string,
     /**
-     * The harm without it.
+     * A description of what goes wrong when the rule is switched off.
      */
     without: string,
     /**
@@ -1988,43 +1998,43 @@ export type SearchForm = {
 };
 
 /**
- * The options of a search.
+ * The available options of a search, and their defaults.
  */
 export type SearchOptions = {
     /**
-     * The kinds of event, and how many of each there are when nothing is said.
+     * Each kind of event, with its count in the default budget.
      */
     budget: Array<[string, number]>,
     /**
-     * The operations on offer when nothing is said.
+     * The operations that clients may call by default.
      */
     offers: Array<string>,
     /**
-     * The names of the timers that may be silent, in the order of the protocol's descriptor.
+     * The names of the timers that can be kept from firing, in the order of the protocol's descriptor.
      */
     timers: Array<string>,
     /**
-     * The usual length of a wait, in milliseconds.
+     * The default length of a wait, in milliseconds.
      */
     waitMs: number,
     /**
-     * The usual seed of random walks.
+     * The default seed of random walks.
      */
     seed: number,
     /**
-     * The most distinct states when nothing is said.
+     * The default limit on distinct states.
      */
     states: number,
     /**
-     * In which order states can be looked at; the first one is usual.
+     * The names of the search strategies; the first is the default.
      */
     searches: [string, string, string, string, string, string],
     /**
-     * The properties that can be demanded of every state; the first one is usual.
+     * The names of the properties that can be checked in every state; the first is the default.
      */
     properties: Array<string>,
     /**
-     * The reductions.
+     * The names of the state-space reductions that can be switched off.
      */
     reductions: Array<string>,
 };
@@ -2060,11 +2070,11 @@ export type SearchReport = {
      */
     properties: Array<PropertyReport>,
     /**
-     * The model that was searched, in sentences.
+     * The assumptions of the search, as sentences for the user.
      */
     assumptions: Array<Phrase>,
     /**
-     * What lay outside it, in sentences.
+     * What the search did not try, as sentences for the user.
      */
     notTried: Array<Phrase>,
     /**
@@ -2072,15 +2082,16 @@ export type SearchReport = {
      */
     budget: Array<[string, number]>,
     /**
-     * The kinds that it lacks, and that could have happened.
+     * The kinds of event that apply to the protocol but have a budget of zero.
      */
     absentKinds: Array<string>,
     /**
-     * The sentences above that restate those two, for a reader who shows them in another way.
+     * The sentences of `assumptions` and `not_tried` that restate `budget` and `absent_kinds`, so that a
+     * caller that displays the budget in another way can omit them.
      */
     budgetSentences: Array<Phrase>,
     /**
-     * The handlers of source code, by line.
+     * The handlers of a user-defined protocol, sorted by source line.
      */
     handlers: Array<HandlerReport>,
     /**
@@ -2204,7 +2215,7 @@ export type Setup = {
 };
 
 /**
- * The drawing of a role. Append only.
+ * The outline with which a node's role is drawn. Append only.
  */
 export type Shape = "plain" | "double" | "dashed" | "dotted";
 
@@ -2214,7 +2225,7 @@ export type Shape = "plain" | "double" | "dashed" | "dotted";
 export type Status = "up" | "paused" | "down";
 
 /**
- * A sentence and the moment that it is about.
+ * One caption of a lesson, and the point in the run that it describes.
  */
 export type Step = {
     /**
@@ -2226,7 +2237,7 @@ export type Step = {
      */
     say: Words,
     /**
-     * The question that is asked at the moment before, and answered by this one.
+     * The question that is asked at the lesson's previous step and answered at this one.
      */
     question: Question | null,
 };
@@ -2261,11 +2272,12 @@ export type StepReason = {
      */
     missed: Array<string>,
     /**
-     * The first later step that depends on it, from one; `None` where only the last state does.
+     * The number, counted from one, of the first later step that depends on this step; `None` if only the
+     * final state does.
      */
     neededBy: number | null,
     /**
-     * True if that step is impossible without it, false if it has another effect.
+     * True if the step `needed_by` is impossible without this step, false if it only has a different effect.
      */
     enables: boolean,
 };
@@ -2301,7 +2313,7 @@ export type Survey = {
 export type Task = { "lesson": Lesson } | { "challenge": Challenge } | { "exercise": Exercise };
 
 /**
- * The facts that the `#:` lines of source code give.
+ * The information that an editor takes from the `#:` lines of a task's source code.
  */
 export type TaskMarks = {
     /**

@@ -4231,7 +4231,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_513b04beec80f3dbe8a50a266: function() {
+        build_b86ab94b3fe973cab138507be: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

@@ -32,7 +32,8 @@ symmetryLoaded();
 tracerLoaded();
 for (const name of readdirSync(new URL("subjects/", folder)).filter((file) => file.endsWith(".json")))
   for (const file of Object.entries(JSON.parse(String(bytes(`subjects/${name}`))))) addSubjectFile(...file);
-// A copy of pkg/ alone does everything but short links.
+// The archives for short links lie outside pkg/. They are optional, so that a copy of pkg/ alone supports everything
+// else.
 const frozen = new URL(FROZEN, folder);
 for (const name of existsSync(frozen) ? readdirSync(frozen) : [])
   if (name.endsWith(".json")) addFrozen(name.slice(0, -".json".length), JSON.parse(String(bytes(FROZEN + name))));

@@ -1,4 +1,5 @@
-// The script that the native program gives to Node.js. An old version must get as far as the message.
+// The script that the native program runs with Node.js. It imports the rest dynamically, so that an old Node.js version
+// can still print the error below.
 
 if (Number(process.versions.node.split(".")[0]) < 20) {
   console.error(`error: \`render\` needs Node.js 20 or later, found ${process.version}`);

@@ -1,1 +1,0 @@
-import{a as r,t as o}from"./shared.7ec045d2.js";import{b as m}from"./shared.e11781e0.js";var e=p=>o(()=>m(r,p));export{e as a};

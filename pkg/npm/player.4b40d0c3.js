@@ -1,1 +1,0 @@
-import{pa as c,qa as d,ra as e}from"./shared.75391251.js";import"./shared.d505a46d.js";import"./shared.0ea26c15.js";import{e as a,g as b}from"./shared.ed1915c3.js";import"./shared.beae334f.js";import"./shared.e11781e0.js";import"./shared.698d9c94.js";import"./shared.f76dc4f4.js";export{e as createPlayer,c as fetchCore,a as lastPanic,b as panicOnPurpose,d as repairFrameAddress};

@@ -1,0 +1,1 @@
+import{a}from"./856fa1d8.shared.js";import"./main.js";export{a as loadSentences};
