@@ -56,6 +56,10 @@ test("a newcomer sees an election, drops a message, rewinds, branches and shares
   const branched = await state(page);
   await key(page, "Home");
   assert.equal((await state(page)).index, 0);
+  await key(page, "ArrowRight");
+  await idle(page);
+  await page.getByRole("button", { name: "One step back" }).click();
+  assert.equal((await state(page)).index, 0);
   await key(page, "End");
   assert.deepEqual(await state(page), branched);
 

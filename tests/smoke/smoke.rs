@@ -123,6 +123,16 @@ fn a_depth_limit_admits_a_counterexample_of_exactly_that_length() {
 }
 
 #[test]
+fn every_search_order_finds_a_counterexample_that_replays() {
+    let run = Run::parse("protocol raft\nnodes 3\nwithout vote-once-per-term pre-vote").unwrap();
+    for order in ["depth", "deepening", "guided", "random", "swarm"] {
+        let search = run.explore().budget("timers=2").option("search", order).max_states(20_000);
+        let result = search.option("depth", "8").finish().unwrap();
+        assert!(!result.counterexample().expect(order).run().violations().is_empty(), "{order}");
+    }
+}
+
+#[test]
 fn a_search_visits_the_published_number_of_states() {
     let model = ModelSpace(Box::new(TwoPhaseCommitModel::new(3).unwrap()));
     let mut search = Breadth::new(model, Limits::default());
@@ -160,6 +170,7 @@ fn each_main_command_ends_with_its_verdict() {
     for (line, status, words) in [
         ("run raft/figure-8", 0, "holds: "),
         ("run tests/stored/files/unmet.txt", 1, "unmet.txt:3"),
+        ("run raft/figure-8 --set no-such=1", 2, "no-such"),
         ("check tests/stored/files/unmet.txt", 1, "violated: "),
         ("history tests/stored/files/stale.csv", 1, "violated: "),
         ("sql tests/stored/files/orders.sql --level postgresql/read-committed", 0, "13.50"),

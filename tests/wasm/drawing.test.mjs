@@ -2,12 +2,14 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
+import { MESSAGE, MESSAGE_STRIDE } from "../../www/core/types.js";
 import { SceneAnimation } from "../../www/drawing/backends/animation.js";
 import { damagedAreas } from "../../www/drawing/backends/damage.js";
 import { hitTest } from "../../www/drawing/backends/hit-test.js";
 import { flightsAt } from "../../www/drawing/flights.js";
 import { contains, crossesRect } from "../../www/drawing/geometry.js";
 import { classifyCuts } from "../../www/drawing/parts/cuts.js";
+import { addTally } from "../../www/drawing/parts/tally.js";
 import { SceneBuilder } from "../../www/drawing/scene.js";
 import { TextMeasurer } from "../../www/drawing/text.js";
 import { FlightAnimation } from "../../www/stage/flight-animation.js";
@@ -158,6 +160,25 @@ test("a message to a crashed node passes a partition that does not concern the m
   const before = dotOf();
   playground.act({ type: "partition", side: [1] });
   assert.deepEqual(dotOf(), before);
+});
+
+test("a message travels its route between the times at which it is sent and due", () => {
+  const message = new Uint32Array(MESSAGE_STRIDE);
+  [message[MESSAGE.sentMs], message[MESSAGE.dueMs]] = [100, 140];
+  const progress = [90, 100, 110, 140, 200].map((nowMs) => flightsAt(message, nowMs)[0]?.progress);
+  assert.deepEqual(progress, [undefined, 0, 0.25, 1, 1]);
+});
+
+test("a tally has a filled circle for each vote, and an empty one for each missing vote", () => {
+  for (const count of [0, 1, 2, 3, 4]) {
+    const scene = builder();
+    const tally = { name: "votes", count, slots: 3, voters: [], isReached: count >= 3 };
+    const context = { scene, measurer, small: 12, t: () => `${count}` };
+    scene.group({ key: "tally" }, () => addTally(context, tally, { x: 0, y: 0, w: 200, h: 20 }));
+    const circles = scene.finish().groups[0].shapes.filter(({ radius }) => radius);
+    assert.equal(circles.filter(({ fill }) => fill).length, count);
+    assert.equal(circles.length, Math.max(count, 3));
+  }
 });
 
 test("the time axis of a short election is to scale", () => {

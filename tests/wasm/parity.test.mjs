@@ -254,6 +254,35 @@ test("acting in the past starts a branch, and its link opens to the same run", (
   assert.equal(Playground.fromText(playground.text()).branches()[0].length, 8);
 });
 
+test("an action of the page has the effect of its line in a scenario", () => {
+  const start = "protocol raft\nnodes 3\nrun 1000\ncut n3->n1\n";
+  const atEnd = (text) => {
+    const playground = Playground.fromText(text);
+    playground.seek(0, playground.cursor().length);
+    return playground;
+  };
+  for (const [action, line] of [
+    [{ type: "crash", node: 1 }, "crash n2"],
+    [{ type: "cut", from: [0], to: [1, 2] }, "cut n1 -> n2 n3"],
+    [{ type: "heal", from: [2], to: [0] }, "heal n3 -> n1"],
+    [{ type: "partition", side: [1] }, "partition n2"],
+  ]) {
+    const playground = atEnd(start);
+    playground.act(action);
+    assert.equal(playground.fingerprint(), atEnd(start + line).fingerprint(), line);
+  }
+});
+
+test("a client shows the last of its finished operations", () => {
+  const playground = Playground.fromText("protocol raft\nnodes 3\nclients 1\nrun 1000");
+  playground.seek(0, playground.cursor().length);
+  for (const operation of ["put x 1", "put y 2"]) {
+    playground.act({ type: "invoke", client: 0, node: 0, operation });
+    for (let steps = 0; steps < 200 && playground.clients()[0].open; steps++) playground.forward();
+    assert.equal(playground.clients()[0].last.text, operation);
+  }
+});
+
 test("a stale or wrong action is refused and the object stays usable", () => {
   const playground = playing();
   const before = playground.fingerprint();

@@ -14,7 +14,8 @@ pub const STEPS: [(Step, u32); 4] =
     [(Step::Native, 420), (Step::Pkg, 30), (Step::Browser, 20), (Step::Wasm, 70)];
 
 /// The files of tests/wasm/, which run with the short tier's sample of their cases.
-pub const IN_NODE: [&str; 6] = ["parity", "stored", "explore", "history", "drawing-rows", "locale"];
+pub const IN_NODE: [&str; 8] =
+    ["parity", "stored", "explore", "history", "run", "drawing", "drawing-rows", "locale"];
 
 /// The files of tests/browser/, of which the tests of the short tier run.
 pub const IN_CHROMIUM: [&str; 2] = ["end-to-end", "embed-interaction"];
