@@ -391,7 +391,7 @@ test("what cannot be loaded is said in the reader's language, and can be asked f
     const told = run.getByRole("alert");
     await told.waitFor();
     assert.match(await told.innerText(), /^演练场未能载入：/);
-    assert.ok((await told.innerText()).includes(file.split(".")[0]), await told.innerText());
+    assert.ok((await told.innerText()).includes(file.split(".").at(-2)), await told.innerText());
     assert.doesNotMatch(await told.innerText(), /unsafe-eval/, "that is not why");
     await page.unroute(`**/${file}`);
     await run.getByRole("button", { name: "重试" }).click();

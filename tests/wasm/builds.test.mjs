@@ -64,7 +64,7 @@ test("a change rewrites the entry, and renames only the changed file and its sta
       ["build.txt", "main.js"],
     );
     assert.deepEqual(
-      changed.filter((name) => !before.has(name)).map((name) => name.split(".")[0]),
+      changed.filter((name) => !before.has(name)).map((name) => name.split(".")[1]),
       renamed,
     );
   }
