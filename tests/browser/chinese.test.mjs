@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
 import { openText, pause, seek } from "./internals.mjs";
-import { browser, open, server, showPanel, stepForward, useBrowser } from "./lib.mjs";
+import { browser, open, plainPath, server, showPanel, stepForward, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -48,15 +48,12 @@ const sentences = (page, root = "body") =>
   }, root);
 
 /** The tables of the core's words that the page has fetched. */
-const wordsOf = (page) =>
-  page.evaluate(() =>
-    performance
-      .getEntriesByType("resource")
-      .map(({ name }) => name.replace(/(?<=\/)[\da-f]{8}\.|\?.*/, ""))
-      .filter((name) => /\/(messages\.js$|words\/)/.test(name))
-      .map((name) => name.replace(/^.*\//, ""))
-      .sort(),
-  );
+const wordsOf = async (page) =>
+  (await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name)))
+    .map(plainPath)
+    .filter((path) => /\/(messages\.js$|words\/)/.test(path))
+    .map((path) => path.replace(/^.*\//, ""))
+    .sort();
 
 for (const scenario of SCENARIOS) {
   test(`no sentence is English in any panel at any moment of ${scenario}`, async () => {

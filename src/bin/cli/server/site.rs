@@ -192,9 +192,13 @@ impl Site {
             }
             None => self.paths().map(str::to_owned).collect(),
         };
-        let ending = format!(".{name}");
-        self.read(paths.iter().find(|it| it.starts_with("/pkg/page/") && it.ends_with(&ending))?)
+        self.read(paths.iter().find(|path| chunk_name(path) == Some(name))?)
     }
+}
+
+/// The name that follows the hash in the path of a file of the page's bundle.
+fn chunk_name(path: &str) -> Option<&str> {
+    Some(path.strip_prefix("/pkg/page/")?.split_once('.')?.1)
 }
 
 /// The Content Security Policy of the file at a path.
@@ -310,6 +314,13 @@ mod tests {
 
     fn on_disk(scripts: Scripts) -> Site {
         Site::of(Some(env!("CARGO_MANIFEST_DIR").into()), scripts)
+    }
+
+    #[test]
+    fn a_chunk_is_named_by_everything_after_its_hash() {
+        assert_eq!(chunk_name("/pkg/page/847f5a85.editor.js"), Some("editor.js"));
+        assert_eq!(chunk_name("/pkg/page/847f5a85.zh.editor.js"), Some("zh.editor.js"));
+        assert_eq!(chunk_name("/www/vendor/editor.js"), None);
     }
 
     #[test]
