@@ -315,3 +315,14 @@ test("a mistake in a scenario is named in the page's language, even if it quotes
   calm();
   await page.close();
 });
+
+test("a built-in protocol offers only examples that open in the editor", async () => {
+  const { page, calm } = await open(browser, server.address, "?lang=en&scenario=raft/figure-8", LAPTOP);
+  const examples = (await showPanel(page, "protocol")).locator(".protocol-starts").getByRole("button");
+  await examples.first().waitFor();
+  assert.ok(!(await examples.allInnerTexts()).includes("raft-rs"), "a module has no source code");
+  await examples.first().click();
+  await page.locator(".cm-line").first().waitFor();
+  calm();
+  await page.close();
+});

@@ -277,6 +277,7 @@ const WAYS = {
   settings: ["#header [aria-haspopup=dialog] >> nth=-1", /^(Settings|设置)/],
   scenario: ["#header [aria-haspopup=dialog] >> nth=-1", /^(This run as text|本次运行的文本)/],
   code: ["#header [aria-haspopup=dialog] >> nth=-1", /^(Step through|Rules and changes|逐行执行|这一步的规则)/],
+  protocol: ["#header [aria-haspopup=dialog] >> nth=-1", /^Write a protocol/],
   rules: ["#rules"],
   checks: ["#rules"],
   consistency: ["#rules"],

@@ -1,6 +1,6 @@
 // The sources to start from: designs to check, and the built-in protocols that are written in the language.
 
-import { sourceOf, termTable } from "../../core/search-terms.js";
+import { termTable } from "../../core/search-terms.js";
 import { button, heading } from "../../ui/components.js";
 import { html } from "../../ui/html.js";
 import { anchorOf, openMenu } from "../../ui/popover.js";
@@ -14,8 +14,9 @@ const open = (app, { protocol, id }) =>
 
 /** @returns {Promise<Example[]>} */
 export async function allExamples() {
-  const { families, designs } = await termTable();
-  return [...families.flatMap(({ subjects }) => subjects).filter(sourceOf), ...designs];
+  const { families, designs, own } = await termTable();
+  const all = families.flatMap(({ subjects }) => subjects);
+  return [...all.filter(({ protocol }) => protocol === own.protocol), ...designs];
 }
 
 /** What the panel shows in place of a built-in protocol's source. @param {App} app @param {Example[]} examples */
