@@ -96,6 +96,7 @@ test("a dropped history takes the page, and the run waits behind it @short", asy
   await drop(page, "good.log", ETCD(2));
   await headline(page, /^Linearizable: /);
   assert.ok(!(await page.locator("#stage").isVisible()));
+  assert.ok(!(await page.locator("#share").isVisible()), "nothing offers to share the hidden run");
   assert.match(await view.innerText(), /good.log · 3 operations by 3 clients on a register/);
   assert.doesNotMatch(await view.innerText(), /serializ/i, "a register has no transactions");
   await view.locator(".history-picture .point").nth(2).waitFor();
@@ -121,6 +122,7 @@ test("a dropped history takes the page, and the run waits behind it @short", asy
   await view.getByText("the file is empty").waitFor();
   await press(page, "Back to the run");
   assert.ok(await page.locator("#stage").isVisible());
+  assert.ok(await page.locator("#share").isVisible());
   assert.deepEqual(await state(page), mine);
   calm();
   await page.close();
