@@ -299,8 +299,11 @@ test("templates have the same holes on both sides, and nothing stands in a table
         .map((name) => String(read(`${folder}${name}`))),
     )
     .map((source) => source.replace(/\\\n\s*/g, "").replaceAll("\\u{b7}", "·"));
-  // Stored links carry their own source code, which still says this.
-  sources.push("No serial order of the committed transactions gives the values that they read.");
+  // Stored links carry their own source code, which still has these sentences.
+  sources.push(
+    "No serial order of the committed transactions gives the values that they read.",
+    "Whoever asked later waits.",
+  );
   const isHeard = (english) => {
     const pattern = english
       .split(/\{\d+\}/)
