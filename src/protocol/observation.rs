@@ -179,6 +179,11 @@ impl<'a, P: Protocol> Observation<'a, P> {
         self.present.node(id).map(|node| seen(&**node))
     }
 
+    /// By node, a number of its state; `None` for a crashed node.
+    pub(crate) fn of_each(&self, number: fn(&P::Node) -> u64) -> Vec<Option<u64>> {
+        self.ids().map(|id| self.node(id).map(number)).collect()
+    }
+
     /// A disk as its node believes it to be, or as a crash left it.
     pub(crate) fn disk(&self, id: NodeId) -> &'a P::Disk {
         seen(self.present.disk(id))

@@ -210,9 +210,13 @@ entries: Array<Entry>,
 };
 
 /**
- * A line across all rows, after an index.
+ * A line after an index, such as the commit index.
  */
-export type Mark = { id: string, name: string, index: number, state: MarkState,
+export type Mark = { id: string, name: string, index: number,
+/**
+ * By node, its own value of the index, where the line crosses its row; `None` for a crashed node.
+ */
+own: Array<number | null>, state: MarkState,
 /**
  * Explains the entries before the line.
  */

@@ -220,11 +220,13 @@ picture_types! {
         pub to: u64,
     }
 
-    /// A line across all rows, after an index.
+    /// A line after an index, such as the commit index.
     pub struct Mark {
         pub id: String,
         pub name: Phrase,
         pub index: u64,
+        /// By node, its own value of the index, where the line crosses its row; `None` for a crashed node.
+        pub own: Vec<Option<u64>>,
         pub state: MarkState,
         /// Explains the entries before the line.
         pub legend_before: Phrase,
@@ -314,9 +316,9 @@ impl Group {
 
 impl Mark {
     #[inline(never)]
-    pub fn new(name: Phrase, index: u64, legends: &[&str]) -> Self {
+    pub fn new(name: Phrase, index: u64, own: Vec<Option<u64>>, legends: &[&str]) -> Self {
         let legend_after = legends.iter().map(Say::said).collect();
-        Mark { name, index, legend_after, ..Mark::default() }
+        Mark { name, index, own, legend_after, ..Mark::default() }
     }
 }
 

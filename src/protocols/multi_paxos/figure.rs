@@ -59,9 +59,8 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         Some(slot) => phrase!("decided up to slot {0}", slot),
         None => phrase!("executed up to slot {0}", executed),
     };
-    figure.parts.push(
-        Mark::new(mark, decided.unwrap_or(executed), &["dashed: not learned by this node"]).into(),
-    );
+    let (index, own) = (decided.unwrap_or(executed), seen.of_each(|node| node.executed));
+    figure.parts.push(Mark::new(mark, index, own, &["dashed: not learned by this node"]).into());
     let highest = running()
         .filter_map(|(id, node)| Some((id, node, node.own_ballot()?)))
         .max_by_key(|it| it.2);

@@ -149,7 +149,12 @@ fn verdict(instances: &[Instance], acceptors: NodeSet, is_committed: bool) -> Op
     } else {
         ("every yes is chosen: commit", MarkState::Settled)
     };
-    let mark = Mark::new(name.into(), instances.len() as u64, &["dashed: not known to be chosen"]);
+    let mark = Mark::new(
+        name.into(),
+        instances.len() as u64,
+        Vec::new(),
+        &["dashed: not known to be chosen"],
+    );
     (!instances.is_empty()).then_some(Mark { state, ..mark }.into())
 }
 

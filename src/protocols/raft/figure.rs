@@ -3,7 +3,7 @@
 
 use super::log::Command;
 use super::race::race;
-use super::state::Role;
+use super::state::{Disk, Role};
 use super::{Ghost, Node, Raft};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::picture::{
@@ -22,7 +22,7 @@ const ENTRIES_MAX: u64 = 16;
 const CELLS_MAX: usize = 24;
 /// From this many voters on, the label "on 4 of 7 logs" drops its "on" to fit beside the logs.
 const BRIEF_FROM: u32 = 7;
-/// For how many simulation steps an overwritten entry, or the arrow of a winning vote, is still drawn.
+/// For how many simulation steps an overwritten entry is still drawn.
 const GONE_STEPS: usize = 12;
 
 /// The indexes of `AppendEntries` and `AppendReply` in `message::KINDS`.
@@ -120,7 +120,7 @@ pub fn figure(seen: &Seen<'_>, ghost: &Ghost) -> Picture {
                 .unwrap_or_else(|| Tally::new("votes", 0, NodeSet::default())),
             _ => own.tally,
         };
-        if !has_data && !votes.answer.is_empty() {
+        if !has_data && (votes.is_won || !votes.answer.is_empty()) {
             for kind in HEARTBEATS {
                 figure.kind(kind).is_background = true;
             }
@@ -175,10 +175,14 @@ pub fn figure(seen: &Seen<'_>, ghost: &Ghost) -> Picture {
         }
         figure.add_bystanders(seen.quiet_clients(|record| record.completion.is_none()));
     }
-    let mark = phrase!("commit index {0}", commit);
+    let own = seen.of_each(|node| node.commit);
+    let mark = match own.contains(&Some(commit)) {
+        true => phrase!("commit index {0}", commit),
+        false => phrase!("committed up to {0}", commit),
+    };
     let mut cells = figure.tiles.iter().flat_map(Tile::entries);
     let has_conflict = cells.any(|cell| cell.state == CellState::Conflict);
-    figure.parts.push(Mark::new(mark, commit, &LEGENDS[usize::from(!has_conflict)..]).into());
+    figure.parts.push(Mark::new(mark, commit, own, &LEGENDS[usize::from(!has_conflict)..]).into());
     match (former, leading) {
         (Some(group), _) => figure.parts.push(group.into()),
         (None, Some(leader)) if leader.disk.log.last_index() > commit => {
@@ -225,9 +229,28 @@ fn summary(seen: &Seen<'_>, leader: Option<NodeId>) -> Phrase {
     }
 }
 
-/// The votes that elected `id`, if it leads. A leader does not keep them, so they come from earlier states.
+/// True if `id` has won an election, and the run has not moved on: no other node follows it yet, and no
+/// client's entry has come.
+pub(super) fn is_just_elected(seen: &Seen<'_>, id: NodeId) -> bool {
+    let Some(Disk { term, log, .. }) = seen.node(id).filter(|it| it.is_leader()).map(|it| &it.disk)
+    else {
+        return false;
+    };
+    let has_moved_on = |other: NodeId| {
+        let theirs = seen.disk(other).term;
+        theirs > *term
+            || theirs == *term && seen.node(other).is_some_and(|node| node.leader == Some(id))
+    };
+    let last = log.get(log.last_index()).filter(|entry| entry.term == *term);
+    last.is_none_or(|entry| matches!(entry.command, Command::Blank))
+        && !seen.ids().any(|other| other != id && has_moved_on(other))
+}
+
+/// The votes that have just elected `id`. A leader does not keep them, so they come from earlier states.
 fn winning_votes(seen: &Seen<'_>, id: NodeId) -> Option<Tally> {
-    seen.node(id).filter(|node| node.is_leader())?;
+    if !is_just_elected(seen, id) {
+        return None;
+    }
     let ((candidate, mut voters), won) = seen.latest(|past| match past.node(id)?.role {
         Role::Candidate { granted } => Some((past.node(id)?, granted)),
         _ => None,
@@ -236,7 +259,7 @@ fn winning_votes(seen: &Seen<'_>, id: NodeId) -> Option<Tally> {
     if let Some(last) = won.sender() {
         voters.insert(last);
     }
-    let answer = if seen.steps_since(&won) < GONE_STEPS { YES } else { "" };
+    let answer = if seen.steps_since(&won) == 0 { YES } else { "" };
     Some(Tally { is_won: true, answer, ..tally(candidate, "votes", voters) })
 }
 

@@ -1,33 +1,29 @@
 //! The panel that compares the nodes' election timers, in the figure of a scenario without data.
 
+use std::mem::discriminant;
+
+use super::figure::is_just_elected;
 use super::state::Role;
 use super::{ELECTION, Node, Raft};
 use crate::model::ids::NodeId;
 use crate::model::picture::{Race, Timer, TimerMark};
 use crate::protocol::observation::Observation;
-use stdx::phrase;
+use stdx::{Phrase, phrase};
 
 type Seen<'a> = Observation<'a, Raft>;
 
-/// The panel that compares the nodes' election timers: as they stood when the latest election began, or else
-/// as they are now.
+/// The panel that compares the nodes' election timers. While an election is under way, it shows them as they
+/// stood at its start, under a heading that says so.
 pub fn race(seen: &Seen<'_>) -> Race {
     let (least, most) = (seen.settings()[0], seen.settings()[1]);
     let note = phrase!("Timeouts are random: {0} to {1} ms.", least, most);
     let mut race = Race { name: "Election timers".into(), note, ..Race::default() };
-    // If the node that timed out first has crashed since, show the current timers instead.
     let Some((start, expiry, winner)) =
-        first_timeout(seen).filter(|(_, expiry, id)| !seen.has_crashed_since(*id, expiry))
+        first_timeout(seen).filter(|(start, _, winner)| still_explains(seen, start, *winner))
     else {
         return Race { timers: timers(seen), ..race };
     };
-    // If another node was already a candidate, the winner's timer was not the first to expire.
-    let is_rival = |id| {
-        id != winner && start.node(id).is_some_and(|it| matches!(it.role, Role::Candidate { .. }))
-    };
-    if !start.ids().any(is_rival) {
-        race.name = phrase!("Why {0}? Its timer ran out first.", winner);
-    }
+    race.name = phrase!("Why {0}? Its timer ran out first.", winner);
     (race.frozen_ms, race.timers) = (Some(expiry.now_ms()), timers(&start));
     let own = &mut race.timers[winner.index()];
     (own.is_winner, own.note) = (true, "ran out".into());
@@ -45,6 +41,21 @@ pub fn race(seen: &Seen<'_>) -> Race {
         }
     }
     race
+}
+
+/// True if the winner's election is still under way, and no other node has had or has taken a part that the
+/// timers at its `start` would misstate.
+fn still_explains(seen: &Seen<'_>, start: &Seen<'_>, winner: NodeId) -> bool {
+    let role = |step: &Seen<'_>, id| step.node(id).map(|node| discriminant(&node.role));
+    let is_asking = |step: &Seen<'_>, id| {
+        let is =
+            |node: &Node| matches!(node.role, Role::Candidate { .. } | Role::PreCandidate { .. });
+        step.node(id).is_some_and(is)
+    };
+    let is_bystander = |id| role(start, id) == role(seen, id) && !is_asking(start, id);
+    (is_asking(seen, winner) || is_just_elected(seen, winner))
+        && !seen.has_crashed_since(winner, start)
+        && seen.ids().all(|id| id == winner || is_bystander(id))
 }
 
 /// Finds the timeout that began the latest election or its pre-vote. Returns the states before and after that
@@ -81,7 +92,8 @@ fn timers(seen: &Seen<'_>) -> Vec<Timer> {
         let (armed_ms, due_ms, text) = match seen.timer(id, ELECTION) {
             _ if seen.node(id).is_some_and(Node::is_leader) => (0, 0, "leader".into()),
             Some((armed_ms, due_ms)) => (armed_ms, due_ms, phrase!("{0} ms", due_ms - armed_ms)),
-            None => (0, 0, "crashed".into()),
+            None if seen.node(id).is_none() => (0, 0, "crashed".into()),
+            None => (0, 0, Phrase::default()),
         };
         Timer { armed_ms, due_ms, text, ..Timer::default() }
     };

@@ -92,9 +92,10 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         .unwrap_or(0);
     if stable > 0 {
         let mark = phrase!("known stable up to {0}", stable);
+        let own = seen.of_each(|node| node.stable);
         figure
             .parts
-            .push(Mark::new(mark, stable, &["“stable” means confirmed by a quorum"]).into());
+            .push(Mark::new(mark, stable, own, &["“stable” means confirmed by a quorum"]).into());
     }
     let Some((id, node)) = sequencer else {
         figure.summary = "No node is the sequencer.".into();

@@ -138,11 +138,12 @@ pub fn figure(seen: &Observation<'_, Wasm>) -> Picture {
 
 fn rows(seen: &Observation<'_, Wasm>) -> Picture {
     let (mut figure, mut decided) = (Picture::new(Arrangement::Rows), 0);
+    let mut own = Vec::new();
     for id in seen.ids() {
-        let (view, mut cells) = (&seen.disk(id).view, Vec::new());
+        let (view, mut cells, mut known) = (&seen.disk(id).view, Vec::new(), 0);
         for entry in log(view, parts::LOG_CELLS_MAX as usize).into_iter().flat_map(|log| log.cells)
         {
-            decided = decided.max(if entry.committed { entry.index } else { 0 });
+            known = known.max(if entry.committed { entry.index } else { 0 });
             let state = if entry.committed { CellState::Settled } else { CellState::Open };
             shorter::parse_entry(cells.push_mut(Entry::new(
                 entry.index,
@@ -151,12 +152,14 @@ fn rows(seen: &Observation<'_, Wasm>) -> Picture {
                 state,
             )));
         }
+        decided = decided.max(known);
+        own.push(seen.node(id).map(|_| known));
         let is_hub = seen.node(id).is_some() && shape(view) != Shape::Plain;
         let parts = vec![parts::no_tally(), Log::new("index", cells).into()];
         figure.tiles.push(Tile { is_hub, ..Tile::of(id, parts) });
     }
     let mark = phrase!("decided up to {0}", decided);
-    figure.parts.push(Mark::new(mark, decided, &["dashed: not known to be decided"]).into());
+    figure.parts.push(Mark::new(mark, decided, own, &["dashed: not known to be decided"]).into());
     figure
 }
 

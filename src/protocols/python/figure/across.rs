@@ -85,10 +85,12 @@ pub fn marks(
     let seen = sources.seen;
     let length = |id| tile::log_source(sources).and_then(|(_, log)| sources.value(log, id));
     let length = |id| length(id).map_or(0, |log| log.len() as u64);
+    let value = |id| Some(sources.value(source, id)?.number()?.min(length(id)));
+    let own = Vec::from_iter(seen.ids().map(|id| seen.node(id).and_then(|_| value(id))));
+    let new_mark = |name, index| Mark::new(name, index, own.clone(), &[]);
     let ids = seen.ids().filter(|id| leader.is_none_or(|leader| leader == *id));
-    let now = ids.filter_map(|id| Some(sources.value(source, id)?.number()?.min(length(id))));
-    let mut now = now.max().unwrap_or(0);
-    let mut mark = Mark::new(Phrase::field(&name, &now), now, &[]);
+    let mut now = ids.filter_map(value).max().unwrap_or(0);
+    let mut mark = new_mark(Phrase::field(&name, &now), now);
     let mut former = 0;
     if let Some(place) = sources.field(source) {
         for past in seen.backwards() {
@@ -101,7 +103,7 @@ pub fn marks(
     // A crash that loses the index does not undo a commit, so the marker stays until a new leader has its own
     // index.
     if leader.is_none() && former > now && seen.ids().any(|id| length(id) >= former) {
-        (mark, now) = (Mark::new(phrase!("{0}: reached {1}", name, former), former, &[]), former);
+        (mark, now) = (new_mark(phrase!("{0}: reached {1}", name, former), former), former);
     }
     if view::committed_field(sources.program) == Some(source) {
         let mut entries = figure.tiles.iter().flat_map(Tile::entries);
@@ -147,7 +149,7 @@ pub fn marks(
     let agrees = |id| entry_of(id).is_some() && entry_of(id) == entry_of(leader);
     let witness = seen.ids().filter(knows).find(|id| seen.node(*id).is_some() && agrees(*id));
     if let Some(id) = witness.filter(|_| is_lagging) {
-        let kept = Mark::new(phrase!("{0} {1} at {2}", name, former, id), former, &[]);
+        let kept = new_mark(phrase!("{0} {1} at {2}", name, former, id), former);
         return figure.parts.push(Mark { legend_after: mark.legend_after, ..kept }.into());
     }
     if is_lagging {
@@ -157,6 +159,6 @@ pub fn marks(
         Some(id) => phrase!("{0} at {1}", former, id),
         None => phrase!("was {0}", former),
     };
-    let was = Mark { state: MarkState::Open, ..Mark::new(words, former, &[]) };
+    let was = Mark { state: MarkState::Open, ..Mark::new(words, former, Vec::new(), &[]) };
     figure.parts.extend([mark.into(), was.into()]);
 }

@@ -6,7 +6,7 @@ import { LAYER } from "../../scene.js";
 import { CARD, CELL, DASH, NOTE } from "../../sizes.js";
 import { ROWS } from "../../sizes/rows.js";
 import { extentOf, intersects, isFold } from "./columns.js";
-import { isPresent, spanText } from "./content.js";
+import { runsOf, spanText } from "./content.js";
 
 /**
  * @import { Mark } from "../../../../crates/web/types/picture.js"
@@ -76,37 +76,33 @@ function addColumnHeadings(context) {
 }
 
 /**
- * Draws the vertical line of a mark such as the commit index. The line is thin across a crashed or lagging node, and a
- * lagging node also gets a line at the index that it knows.
+ * Draws the vertical line of a mark such as the commit index. In each row the line stands at that node's own index, and
+ * a crashed node has none.
  * @type {(context: RowsContext, mark: Mark & {id: string}) => void}
  */
-function addMarkLine(context, { id, index, state }) {
-  const { scene, frame, rows, tiles, columns, block } = context;
+function addMarkLine(context, { id, index, own, state }) {
+  const { scene, rows, tiles, columns, block } = context;
   const style = {
     stroke: MARK_COLOURS[state],
     ...(state === "open" ? { lineWidth: 2, dash: DASH.dashed } : { lineWidth: 3.5 }),
   };
-  /** @type {(after: number, from: number, to: number, lineWidth?: number) => void} */
-  const addLine = (after, from, to, lineWidth = style.lineWidth) => {
-    const points = [from, to].map((y) => ({ x: edgeAfter(context, after), y }));
-    if (to - from > CELL.gap) scene.path(points, { ...style, lineWidth });
-  };
+  /** @type {(after: number, from: number, to: number) => void} */
+  const addLine = (after, from, to) =>
+    scene.path(
+      [from, to].map((y) => ({ x: edgeAfter(context, after), y })),
+      style,
+    );
+  // An index inside a collapsed column has no edge.
+  const hasEdge = (/** @type {number} */ after) =>
+    after === index || columns.some(({ first, last }) => first === after + 1 || last === after);
   scene.group({ key: `mark ${id}`, role: "mark", layer: LAYER.marks }, () => {
-    let top = upperLine(context);
-    for (const { node, entries } of state === "open" ? [] : rows) {
-      const { y, h } = tiles[node];
-      const isDown = frame.nodes[node].status === "down";
-      const open = state === "settled" && entries.find((entry) => entry.state === "open" && entry.first <= index);
-      const end = entries.findLast(isPresent)?.last ?? 0;
-      const known = open ? open.first - 1 : state === "settled" ? end : index;
-      if (!isDown && known >= index) continue;
-      addLine(index, top, y);
-      top = y + h;
-      scene.group({ key: `across ${node}` }, () => addLine(index, y, top, 1.2));
-      if (!isDown && columns.some(({ first }) => first === known + 1))
-        scene.group({ key: `own ${node}`, role: "own-mark" }, () => addLine(known, y + 2, y + h - 2));
+    if (state === "open") return addLine(index, upperLine(context), block.y + block.h + CELL.gap);
+    addLine(index, upperLine(context), tiles[rows[0].node].y);
+    for (const run of runsOf(rows, ({ node }) => own[node])) {
+      const [after, first, last] = [own[run[0].node], tiles[run[0].node], tiles[run[run.length - 1].node]];
+      if (after === null || !hasEdge(after)) continue;
+      scene.group({ key: `own ${run[0].node}`, role: "own-mark" }, () => addLine(after, first.y, last.y + last.h));
     }
-    addLine(index, top, block.y + block.h + CELL.gap);
   });
 }
 

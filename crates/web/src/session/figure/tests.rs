@@ -122,7 +122,7 @@ fn a_large_cluster_has_a_summary_and_nothing_else() {
 }
 
 #[test]
-fn of_two_candidates_in_one_term_the_first_has_won_the_race() {
+fn the_race_shows_the_present_timers_once_there_is_a_second_candidate() {
     let text = "protocol raft\nnodes 9\nclients 0\nwithout pre-vote\nnetwork delay 60..60\nrun 230";
     let mut session = Session::from_text(text).unwrap();
     let race = |figure: Picture| {
@@ -134,11 +134,11 @@ fn of_two_candidates_in_one_term_the_first_has_won_the_race() {
     let later = race(figure_at(&mut session, 8));
     let candidates = session.nodes().iter().filter(|it| it.view.role == "candidate").count();
     assert!(candidates > 1, "{candidates} candidates");
-    assert_eq!((later.name, later.timers), (first.name, first.timers));
+    assert_eq!((later.name.as_str(), later.frozen_ms), ("Election timers", None));
 }
 
 #[test]
-fn raft_shows_votes_conflicts_and_a_majority_that_does_not_commit() {
+fn raft_shows_conflicts_and_a_majority_that_does_not_commit() {
     shows(
         "raft/figure-8",
         7,
@@ -150,8 +150,7 @@ fn raft_shows_votes_conflicts_and_a_majority_that_does_not_commit() {
         &[
             "n1 | index[x=1 (Open), x=2 (Conflict)]",
             "n3 | follower | index[x=1 (Open)]",
-            "n5 | leader | votes (won)[n3, n4, n5] of 5 | index 2 entries, commit index 0[x=1 (Open), \
-             x=3 (Open)]",
+            "n5 | leader | index 2 entries, commit index 0[x=1 (Open), x=3 (Open)]",
         ],
     );
 }

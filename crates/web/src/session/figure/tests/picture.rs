@@ -276,8 +276,8 @@ fn a_tally_has_the_slots_of_the_quorum_that_decides() {
             .collect()
     };
     assert_eq!(counts(shipped("paxos/quorums-made-to-meet", 34)), [(3, 3), (2, 2), (2, 3)]);
-    // The leader was elected before the other servers were removed.
-    assert_eq!(counts(shipped("raft/down-to-one-server", 45)), [(2, 3)]);
+    assert_eq!(counts(shipped("raft/who-leads", 7)), [(3, 5)]);
+    assert_eq!(counts(shipped("raft/play", 30)), [], "the election is long over");
     for (rule, needed) in [("", 3), ("without quorums-intersect", 2)] {
         let text = format!(
             "multi_paxos\nnodes 4\npace manual\nset phase-1-quorum 2\nset phase-2-quorum 2\n{rule}\n\
@@ -346,7 +346,7 @@ fn a_cell_is_solid_only_once_its_node_knows_that_it_is_settled() {
 
 #[test]
 fn the_race_shows_the_timer_that_began_a_pre_vote() {
-    for step in [1, 10, 29] {
+    for step in [1, 10] {
         let picture = shipped("raft/leader-election", step);
         let Part::Race(race) = &picture.parts[0] else { panic!("{picture:?}") };
         let first = race.timers.iter().min_by_key(|timer| timer.due_ms).unwrap();
