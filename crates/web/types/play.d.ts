@@ -11,17 +11,17 @@ moves: Array<string>,
 reachedAt: number | null,
 };
 
-export type MoveView = { id: string, title: Words, isPossible: boolean,
+export type MoveView = { id: string, title: Words,
+/**
+ * Tells the alternatives of a move apart, such as a crash and the restart on the same button.
+ */
+alternative: number, isPossible: boolean,
 };
 
 /**
  * The moves that the scenario offers and the state of its goals, at the current step.
  */
 export type PlayView = { moves: Array<MoveView>, goals: Array<GoalView>,
-/**
- * The step at which the scenario's scripted steps end, and from which the challenges' solutions start.
- */
-opening: number,
 /**
  * The scenario's explanation of why the user's attempt has failed; `None` if no setback applies.
  */

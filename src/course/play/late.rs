@@ -2,6 +2,8 @@
 //! in progress when the run opens, so the stored solution is tried both from the opening and from the step of
 //! the attempt.
 
+use std::ops::Range;
+
 use super::{Block, Play};
 use crate::timeline::{Moment, Timeline};
 
@@ -19,11 +21,13 @@ impl Block {
 }
 
 impl Play {
-    /// True if the solution reaches the goal from the end of the scenario's own steps, but not from `index`.
-    pub fn is_late(&self, challenge: &Block, timeline: &Timeline, index: u64) -> bool {
-        let (branch, opening) = (timeline.cursor().branch, timeline.own_length());
+    /// True if the solution reaches the goal from the step at which a wait begins, but not from its end.
+    pub fn is_late(&self, challenge: &Block, timeline: &Timeline, wait: Range<u64>) -> bool {
+        let branch = timeline.cursor().branch;
         let works_from = |index| self.works_from(challenge, timeline, Moment { branch, index });
-        index > opening && works_from(index) == Some(false) && works_from(opening) == Some(true)
+        !wait.is_empty()
+            && works_from(wait.end) == Some(false)
+            && works_from(wait.start) == Some(true)
     }
 
     /// Whether the challenge's solution reaches its goal when started at `moment`, skipping steps that have

@@ -18,6 +18,8 @@ pub(super) const EACH: &str = "each ";
 /// The state of a move's button.
 pub struct Offer {
     pub title: Words,
+    /// The line of the alternative that is offered; zero if there is none.
+    pub line: u32,
     note: Words,
     /// Empty if the move is impossible now.
     pub actions: Vec<ActionKind>,
@@ -97,7 +99,7 @@ impl Block {
             self.first_possible(timeline.scenario(), timeline.world(), turn)?;
         let [title, note] = [&self.title, &self.note]
             .map(|it| filled(it, |text| assignment.fill(&with_turn(text, turn))));
-        Some(Offer { title, note, actions })
+        Some(Offer { title, line: self.line, note, actions })
     }
 
     /// The first assignment for which the conditions hold and the steps succeed, with the steps' actions.
@@ -145,6 +147,7 @@ impl Play {
             let fill = |text: &str| Assignment::blank(text).fill(&with_turn(text, turn));
             Some(Offer {
                 title: filled(&alternatives.next_back()?.title, fill),
+                line: 0,
                 note: Words::default(),
                 actions: Vec::new(),
             })

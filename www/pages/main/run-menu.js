@@ -31,7 +31,7 @@ export function openRunMenu(app, button, controls, onError) {
       run: () => openBranchMenu(app, button),
     },
     { heading: app.t("run.others") },
-    scenarioId !== null &&
+    (scenarioId !== null || app.run.playground.hasPlay()) &&
       !app.lesson.id && {
         label: app.t("run.again"),
         hint: app.t("run.againHint"),

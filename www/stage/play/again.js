@@ -1,5 +1,6 @@
 // “Start again”, and the offer of a second try after an attempt at a goal that came too late.
 
+import { callCoreAsync } from "../../core/engine.js";
 import { h, icon } from "../../lib/dom.js";
 import { setText } from "./text.js";
 
@@ -9,30 +10,30 @@ import { setText } from "./text.js";
  */
 
 /**
- * Returns to the scenario's starting position. The user's attempt stays among the saved runs, or on its branch.
+ * Opens the run without the user's actions, in its present setup. A run with moves opens at the end of its own steps.
+ * The user's attempt stays among the saved runs.
  * @param {RunPage} app
  * @returns {Promise<boolean>} false if that failed, or another run was opened meanwhile
  */
 export async function startAgain(app) {
-  const { run } = app;
+  const { run, playback } = app;
+  const { scenarioId, ticket } = run;
   try {
-    if (run.scenarioId !== null) return await run.openScenario(run.scenarioId);
-    branchAtOpening(app);
+    if (scenarioId === null) {
+      const text = await callCoreAsync(() => run.playground.originText());
+      return ticket === run.ticket && (await run.openText(text, { isModified: false }));
+    }
+    // A built-in scenario keeps its short address.
+    if (!(await run.openScenario(scenarioId))) return false;
+    const { index, length } = run.frame.cursor;
+    if (index === length || !run.playground.hasPlay()) return true;
+    playback.seek(0, length);
+    playback.autoplay();
     return true;
   } catch (error) {
     app.reportError(error);
     return false;
   }
-}
-
-/** @param {RunPage} app */
-function branchAtOpening({ run, playback, undo }) {
-  const { branch, index } = run.frame.cursor;
-  run.playground.seek(0, run.playground.play().opening);
-  run.playground.endHere();
-  playback.pause();
-  playback.jump();
-  undo.push({ branch, index }, run.isModified);
 }
 
 export class Again {
@@ -73,9 +74,7 @@ export class Again {
 
   /** @param {boolean} plays */
   async start(plays) {
-    if (!(await startAgain(this.app))) return;
-    this.#forgetFrom(0);
-    if (!plays) this.app.playback.pause();
+    if ((await startAgain(this.app)) && !plays) this.app.playback.pause();
   }
 
   /** True if the goal's solution would have worked at the opening, but not when the user began. @param {string} id */

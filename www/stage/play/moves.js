@@ -36,8 +36,14 @@ export function createMoves(app, host) {
   const release = suspendWhileAiming(app, element, buttons);
   element.addEventListener("click", ({ target }) => buttons.some((button) => button === target) || release());
 
-  /** @param {HTMLElement} button */
-  function press(button) {
+  /** The alternative that the last click was for. @type {string | undefined} */
+  let pressed;
+
+  /** @param {HTMLElement} button @param {number} clicks the number of this click in a double or triple click */
+  function press(button, clicks) {
+    // The second half of a double click must not restart the node that the first has crashed.
+    if (clicks === 2 && button.dataset.alternative !== pressed) return;
+    pressed = button.dataset.alternative;
     if (performance.now() - (replacedMs.get(button) ?? -Infinity) < REACTION_MS)
       return app.toast(app.t("play.replaced", { title: button.textContent }));
     release();
@@ -57,7 +63,7 @@ export function createMoves(app, host) {
 
   function addButton() {
     const button = h("button", { type: "button", class: "play-move" });
-    button.addEventListener("click", () => press(button));
+    button.addEventListener("click", ({ detail }) => press(button, detail));
     return element.insertBefore(button, more);
   }
 
@@ -72,14 +78,14 @@ export function createMoves(app, host) {
     label.dataset.waiting = app.t("play.waiting");
     setText(more, app.t("play.more"));
     for (const button of buttons.splice(moves.length)) button.remove();
-    moves.forEach(({ id, title, isPossible }, index) => {
+    moves.forEach(({ id, title, alternative, isPossible }, index) => {
       const button = (buttons[index] ??= addButton());
       const text = app.words(title);
       const isReplaced = isPossible && button.ariaDisabled === "false" && text !== button.textContent;
       if (!isPlayed || !playback.playing) replacedMs.delete(button);
       else if (isReplaced) replacedMs.set(button, performance.now());
       setText(button, text);
-      button.dataset.move = id;
+      Object.assign(button.dataset, { move: id, alternative });
       button.ariaDisabled = String(!isPossible);
       button.title = isPossible ? "" : app.t("play.impossible");
     });

@@ -22,7 +22,6 @@ addWords(english, () => import("../../locale/zh.play.js"));
 const NOTHING = {
   moves: [],
   goals: [],
-  opening: 0,
   setback: null,
   longestSetback: { en: "", zh: "" },
   isPending: false,

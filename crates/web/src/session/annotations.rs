@@ -130,8 +130,9 @@ impl Session {
     pub(super) fn export(&self, until: Moment) -> Scenario {
         let mut notes = self.notes_of(until.branch);
         // Warn that the notes describe another run, unless the user has edited the notes and so is their
-        // author.
-        if let Some(first) = self.first_change(until).filter(|_| self.annotations.notes.is_none()) {
+        // author. A scenario with moves is meant to be changed.
+        let is_narrated = self.annotations.notes.is_none() && !self.has_play();
+        if let Some(first) = self.first_change(until).filter(|_| is_narrated) {
             add_departure(&mut notes, first.index);
         }
         let mut lines = Vec::new();
@@ -154,13 +155,17 @@ impl Session {
         scenario
     }
 
-    /// The moment after the user's first action on the path to `until`. Always `None` in a scenario that
-    /// offers moves or challenges, because the user is meant to change such a run.
-    fn first_change(&self, until: Moment) -> Option<Moment> {
+    /// The moment after the user's first action on the path to `until`.
+    pub(super) fn first_change(&self, until: Moment) -> Option<Moment> {
         let is_passed =
             |at: &Moment| at.index <= until.index && self.timeline.passes(until.branch, *at);
-        let interventions = &self.annotations.interventions;
-        interventions.iter().copied().find(is_passed).filter(|_| !self.has_play())
+        self.annotations.interventions.iter().copied().find(is_passed)
+    }
+
+    /// True if the scenario has moves and expects no outcome, so that its title holds whatever the user does.
+    fn is_free_play(&self) -> bool {
+        let steps = &self.timeline.scenario().steps;
+        self.has_play() && !steps.iter().any(|step| matches!(step, Step::Expect(_)))
     }
 
     /// The title that the user entered, or else the scenario's title. An inherited title may be untrue once
@@ -168,7 +173,8 @@ impl Session {
     pub(super) fn title(&self, until: Moment) -> Words {
         let own = self.annotations.title.as_ref();
         let mut title = own.unwrap_or(&self.timeline.scenario().title).clone();
-        if self.has_inherited_title() && self.first_change(until).is_some() {
+        if self.has_inherited_title() && !self.is_free_play() && self.first_change(until).is_some()
+        {
             for (language, mark) in Language::ALL.into_iter().zip(CHANGED) {
                 if let Some(text) = title.get(&language).map(|text| marked(text, mark)) {
                     title.insert(language, text);
@@ -180,14 +186,14 @@ impl Session {
 
     /// True if the title comes from a published scenario rather than from the user. A scenario counts as
     /// published if it has a description, as the built-in ones do.
-    fn has_inherited_title(&self) -> bool {
+    pub(super) fn has_inherited_title(&self) -> bool {
         self.annotations.title.is_none() && !self.timeline.scenario().about.is_empty()
     }
 
     /// Adds the prefix [`CHANGED`] to an inherited title in `text`, which is this scenario with other
     /// settings.
     pub(super) fn with_changed_title(&self, text: &str) -> String {
-        let titles = &self.timeline.scenario().title;
+        let titles = without_changed_mark(self.timeline.scenario().title.clone());
         let mut text = text.to_owned();
         for ((language, keyword), mark) in
             Language::ALL.into_iter().zip(["title", "title.zh"]).zip(CHANGED)
@@ -204,6 +210,15 @@ impl Session {
 fn marked(title: &str, mark: &str) -> String {
     let gets_mark = !title.starts_with(mark) && title.len() + mark.len() <= WORDS_BYTES_MAX;
     [if gets_mark { mark } else { "" }, title].concat()
+}
+
+pub(super) fn without_changed_mark(mut title: Words) -> Words {
+    for (language, mark) in Language::ALL.into_iter().zip(CHANGED) {
+        if let Some(text) = title.get(&language).and_then(|text| text.strip_prefix(mark)) {
+            title.insert(language, text.to_owned());
+        }
+    }
+    title
 }
 
 pub(super) fn is_departure(note: &Note) -> bool {

@@ -4,9 +4,9 @@ use super::{ANSWER_WORK_MAX, MetricsView, Session, SessionError};
 use consensus_playground::history::{Staleness, staleness};
 use consensus_playground::model::view::{Formula, Meter};
 use consensus_playground::scenario::blocks::{BlockKind, Blocks};
-use consensus_playground::scenario::{Scenario, text};
+use consensus_playground::scenario::{Scenario, Step, text};
 use consensus_playground::timeline::Timeline;
-use stdx::phrase;
+use stdx::{Phrase, Say, phrase};
 
 /// A copy of the scenario in which the header line `line` replaces the line with the same keyword.
 fn with_line(scenario: &Scenario, line: &str) -> Result<Scenario, SessionError> {
@@ -67,22 +67,30 @@ impl Session {
 
     /// The scenario's text with one header line replaced, such as `nodes 5`, `set write-quorum 2` or
     /// `workload queue every 100..300`. `workload none` removes the workload, and a bare `without` switches
-    /// all rules on. The text does not include actions that the user took after opening the scenario.
+    /// all rules on. The text does not include the user's actions.
     ///
     /// # Errors
     ///
     /// The line cannot be parsed, or the resulting scenario cannot be run.
     pub fn changed(&self, line: &str) -> Result<String, SessionError> {
-        let mut scenario = with_line(self.timeline.scenario(), line)?;
+        let origin = self.origin()?;
+        let mut scenario = with_line(&origin, line)?;
+        // A published scenario's words may quote its settings, and tell of events that no longer happen.
+        if self.has_inherited_title() && scenario.config != origin.config {
+            scenario.about.clear();
+            scenario.steps.retain(|step| !matches!(step, Step::Note(..)));
+        }
+        let named = |why: Phrase| SessionError::text(phrase!("“{0}”: {1}", line, why));
+        // Moves keep the setup that they were written for, but a table of design variants adopts the change.
+        if self.has_play() {
+            let adapted = self.with_start_steps(scenario).map_err(|why| named(why.message))?;
+            return Ok(self.text_of(adapted));
+        }
         // Check only the start of a costly run. Later errors appear when the page opens the text
         // incrementally.
         Timeline::begin(scenario.clone())
             .and_then(|mut timeline| timeline.unfold(ANSWER_WORK_MAX))
-            .map_err(|error| SessionError::text(phrase!("“{0}”: {1}", line, error)))?;
-        // Moves keep the setup that they were written for, but a table of design variants adopts the change.
-        if self.has_play() {
-            return Ok(self.text_of(scenario));
-        }
+            .map_err(|error| named(error.said()))?;
         if let Some(blocks) = self.table_with_line(line) {
             scenario.blocks = blocks;
         }

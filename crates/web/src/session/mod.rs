@@ -19,6 +19,7 @@ mod json;
 mod lanes;
 pub(super) mod lasso;
 mod opening;
+mod origin;
 mod outlook;
 pub(super) mod play;
 mod prevention;

@@ -21,8 +21,6 @@ const TRACKING_WORK: u64 = 20_000;
 pub(crate) struct PlayView {
     pub moves: Vec<MoveView>,
     pub goals: Vec<GoalView>,
-    /// The step at which the scenario's scripted steps end, and from which the challenges' solutions start.
-    pub opening: u64,
     /// The scenario's explanation of why the user's attempt has failed; `None` if no setback applies.
     pub setback: Option<Words>,
     /// The longest failure explanation, for which the page reserves space; empty if the scenario has none.
@@ -37,6 +35,8 @@ pub(crate) struct PlayView {
 pub(crate) struct MoveView {
     pub id: String,
     pub title: Words,
+    /// Tells the alternatives of a move apart, such as a crash and the restart on the same button.
+    pub alternative: u32,
     pub is_possible: bool,
 }
 
@@ -106,13 +106,13 @@ impl Session {
                 Some(MoveView {
                     id: id.to_owned(),
                     title: offer.title,
+                    alternative: offer.line,
                     is_possible: !offer.actions.is_empty(),
                 })
             });
             Ok(PlayView {
                 moves: moves.collect(),
                 goals,
-                opening: timeline.own_length(),
                 setback: play.setback(timeline),
                 longest_setback: play.longest_setback(),
                 is_pending,
@@ -135,9 +135,13 @@ impl Session {
     /// True if it is too late for challenge `id` at step `index`: its solution reaches the goal from the end
     /// of the scenario's scripted steps, but not from that step of the current branch.
     pub(crate) fn is_late(&mut self, id: &str, index: u64) -> Result<bool, SessionError> {
+        let opening = self.origin()?.open_at;
         self.with_play(|Session { timeline, .. }, PlayState { play, .. }| {
             let index = index.min(timeline.cursor().index);
-            Ok(play.challenges.iter().any(|it| it.id == id && play.is_late(it, timeline, index)))
+            Ok(play
+                .challenges
+                .iter()
+                .any(|it| it.id == id && play.is_late(it, timeline, opening..index)))
         })
     }
 

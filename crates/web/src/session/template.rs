@@ -14,7 +14,7 @@ use consensus_playground::world::workload::WORKLOADS;
 use stdx::Say;
 
 /// The maximum units of work for the steps copied from the template. A large cluster thus gets fewer steps.
-const STEPS_WORK_MAX: u64 = 3_000_000;
+pub(super) const STEPS_WORK_MAX: u64 = 3_000_000;
 
 /// The words that identify what a header line sets: the keyword, and after `set` also the setting's name.
 fn header_key(line: &str) -> Vec<&str> {
@@ -37,19 +37,46 @@ pub(super) fn from_template(source: &str, chosen: &[String]) -> Result<String, S
     let lines: Vec<&str> = added.chain(kept).collect();
     let mut scenario = text::parse(&with_lines(&template, &lines.join("\n")))
         .map_err(|error| SessionError::text(error.message))?;
-    let workload = scenario.config.workload.map(|it| &WORKLOADS[usize::from(it.workload)]);
-    // A bank workload needs two clients, because a transfer involves two clients' accounts. The template's
-    // requests are dropped below, because each client's first request must fund its account.
-    let is_bank = workload.is_some_and(|it| it.operations.contains(&TRANSFER));
-    let clients_min = if is_bank { 2 } else { workload.is_some().into() };
+    // A bank workload needs two clients, because a transfer involves two clients' accounts.
+    let clients_min =
+        if is_bank(&scenario) { 2 } else { scenario.config.workload.is_some().into() };
     scenario.config.clients = scenario.config.clients.max(clients_min);
+    let length = adapt_steps(&template, &mut scenario, STEPS_WORK_MAX)?;
+    let (new, old) = (&scenario.config, &template.config);
+    if (&new.settings, new.rules) != (&old.settings, old.rules) {
+        scenario.about.clear();
+    } else if new != old {
+        // End with the description as a note. Otherwise the caption would describe the last step, often a
+        // mere wait.
+        scenario.steps.extend(
+            template.about.iter().map(|(language, text)| Step::Note(*language, text.clone())),
+        );
+    }
+    scenario.open_at = if template.open_at > 0 { length } else { 0 };
+    Ok(text::print(&scenario.with_blocks_of(&template)))
+}
+
+fn is_bank(scenario: &Scenario) -> bool {
+    let workload = scenario.config.workload.map(|it| &WORKLOADS[usize::from(it.workload)]);
+    workload.is_some_and(|it| it.operations.contains(&TRANSFER))
+}
+
+/// Gives a scenario without steps those of the template that are possible in its cluster within so much work,
+/// and returns the number of their actions.
+pub(super) fn adapt_steps(
+    template: &Scenario,
+    scenario: &mut Scenario,
+    work_max: u64,
+) -> Result<u64, SessionError> {
     let timeline =
         Timeline::begin(scenario.clone()).map_err(|why| SessionError::text(why.said()))?;
     let mut world = timeline.world().clone();
-    let is_same = scenario.config == template.config;
+    let (is_same, is_bank) = (scenario.config == template.config, is_bank(scenario));
+    let nodes = scenario.config.nodes;
     let applies = |step: &&Step| match step {
         // Notes and expectations may be false in another cluster.
         Step::Note(..) | Step::Expect(_) => is_same,
+        // In a bank, each client's first request must fund its account.
         Step::Act(ActionKind::Invoke { .. }) => is_same || !is_bank,
         _ => true,
     };
@@ -63,23 +90,15 @@ pub(super) fn from_template(source: &str, chosen: &[String]) -> Result<String, S
             nodes
         };
         let adapted =
-            text::parse_steps(&scenario, &with_last_node(line.as_str(), first_replaced, nodes));
+            text::parse_steps(scenario, &with_last_node(line.as_str(), first_replaced, nodes));
         for step in adapted.unwrap_or_default() {
-            if let Some(after) = affordable(&world, &scenario, &step) {
+            if let Some(after) = affordable(&world, scenario, &step, work_max) {
                 world = after;
                 scenario.steps.push(step);
             }
         }
     }
-    if !is_same {
-        // End with the description as a note. Otherwise the caption would describe the last step, often a
-        // mere wait.
-        scenario.steps.extend(
-            template.about.iter().map(|(language, text)| Step::Note(*language, text.clone())),
-        );
-    }
-    scenario.open_at = if template.open_at > 0 { world.step() } else { 0 };
-    Ok(text::print(&scenario.with_blocks_of(&template)))
+    Ok(world.step())
 }
 
 /// Rewrites a step's line so that every node with index `first_replaced` or higher becomes the last node.
@@ -91,10 +110,10 @@ fn with_last_node(line: &str, first_replaced: u16, nodes: u16) -> String {
 }
 
 /// The world after a step; `None` if the step is impossible or too costly.
-fn affordable(world: &World, scenario: &Scenario, step: &Step) -> Option<World> {
+fn affordable(world: &World, scenario: &Scenario, step: &Step, work_max: u64) -> Option<World> {
     let (mut world, mut rest) = (world.clone(), run::Unfolding::of(world, step).ok()?);
     while rest.advance(&mut world, scenario.pace).ok()? {
-        if world.work() > STEPS_WORK_MAX {
+        if world.work() > work_max {
             return None;
         }
     }

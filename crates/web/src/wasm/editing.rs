@@ -48,6 +48,12 @@ impl Playground {
         self.session.with_setup(field, value).map_err(thrown)
     }
 
+    /// The scenario's text without the user's actions.
+    #[wasm_bindgen(js_name = originText)]
+    pub fn origin_text(&self) -> Result<String, JsValue> {
+        self.session.origin_text().map_err(thrown)
+    }
+
     /// The text of the scenario that the fields of the page's form for a new run describe.
     #[wasm_bindgen(js_name = newRun)]
     pub fn new_run(&self, fields: &str) -> Result<String, JsValue> {

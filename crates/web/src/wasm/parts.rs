@@ -46,6 +46,7 @@ pub(crate) const PARTS: &[Part] = &[
             "playground_metrics",
             "playground_missed",
             "playground_newRun",
+            "playground_originText",
             "playground_preventions",
             "playground_program",
             "playground_query",

@@ -46,7 +46,7 @@ fn an_attempt_is_late_once_the_solution_no_longer_works() {
     let mut session = at_end(
         consensus_playground::scenario::presets::find("two_phase_commit/play").unwrap().text,
     );
-    let opening = view(&mut session).opening;
+    let opening = session.cursor().index;
     session.timeline.run_until(2000);
     let end = session.timeline.cursor().index;
     assert!(!session.is_late("block", opening).unwrap());
