@@ -1,4 +1,4 @@
-// The label of a partition is never taken for a remark on another node.
+// A partition is drawn as its groups, and its label is never taken for a remark on another node.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
@@ -6,7 +6,7 @@ import { SceneAnimation } from "../../www/drawing/backends/animation.js";
 import { groupBounds } from "../../www/drawing/backends/hit-test.js";
 import { gapBetween, overlaps } from "../../www/drawing/geometry.js";
 import { openText } from "../../xtask/picture.mjs";
-import { draw, folder, textsOf } from "./drawn.mjs";
+import { LAPTOP, PHONE, draw, folder, textsOf, withRole } from "./drawn.mjs";
 
 const ZAB = readFileSync(new URL("written/zab-play.txt", folder), "utf8");
 
@@ -31,5 +31,18 @@ test("a partition's label crosses no card between two steps, and names a node th
             name,
           );
       }
+    }
+});
+
+test("any two nodes of five are cut off by one line, in a circle and in rows", () => {
+  const pairs = [1, 2, 3, 4].flatMap((one) =>
+    [2, 3, 4, 5].flatMap((other) => (one < other ? `n${one} n${other}` : [])),
+  );
+  for (const [pair, size] of pairs.map((nodes, index) => [nodes, index % 2 ? LAPTOP : PHONE]))
+    for (const request of ["clients 0", "invoke A put x 1 to n1"]) {
+      const playground = openText(`protocol raft\n${request}\npartition ${pair}`);
+      playground.seek(0, 2);
+      const [{ shapes }] = withRole(draw(playground, size).scene, "partition");
+      assert.equal(shapes.length, 1, `${pair}, ${request}, ${size}`);
     }
 });

@@ -4,7 +4,9 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { fieldsOf } from "../../www/core/fields.js";
 import { flightsAt } from "../../www/drawing/flights.js";
-import { crossesRect, inflate } from "../../www/drawing/geometry.js";
+import { hitTest } from "../../www/drawing/backends/hit-test.js";
+import { centreOf, crossesRect, inflate } from "../../www/drawing/geometry.js";
+import { MESSAGE_SIZE } from "../../www/drawing/sizes.js";
 import { withoutTrack } from "../../www/drawing/without-track.js";
 import { openPlayground, openText } from "../../xtask/picture.mjs";
 import { draw, faults, folder, textsOf, withRole } from "./drawn.mjs";
@@ -95,4 +97,19 @@ test("a lost message is drawn although it crosses a reply to a client", () => {
   frame.figure = withoutTrack(frame.figure);
   const keys = withRole(draw(playground, [880, 540], { frame }).scene, "trace").map(({ key }) => key);
   for (const key of ["trace 1,2", "trace 1,3", "trace 2,1001"]) assert.ok(keys.includes(key), key);
+});
+
+test("after one message is dropped, the others of its broadcast stay apart and keep their size", () => {
+  const playground = openPlayground("raft/play");
+  for (let step = 0; step < 8; step++) playground.forward();
+  playground.makeMove("write");
+  while (playground.nodes()[0].view.logs[0].cells.length < 4) playground.forward();
+  const broadcast = flightsAt(playground.messages(), null).slice(-4);
+  playground.act({ type: "drop", message: broadcast.pop().id });
+  const { scene } = draw(playground, LAPTOP);
+  for (const { id } of broadcast) {
+    const [body] = scene.groups.find(({ key }) => key === `message ${id}`).shapes;
+    assert.ok(body.h >= MESSAGE_SIZE.dot, `message ${id} is ${body.h} px high`);
+    assert.deepEqual(hitTest(scene, centreOf(body), 0).target, { type: "message", id });
+  }
 });

@@ -5,7 +5,7 @@ import { frameOf } from "../../www/core/frame.js";
 import { withNames } from "../../www/core/node-names.js";
 import { nameForms } from "../../www/drawing/node-name.js";
 import { openPlayground, openText } from "../../xtask/picture.mjs";
-import { LAPTOP, PHONE, draw, faults, inChinese } from "./drawn.mjs";
+import { LAPTOP, PHONE, draw, faults, inChinese, textsOf, withRole } from "./drawn.mjs";
 import { playOf, subjects } from "./subjects.mjs";
 
 const design = (roles, source = "", header = "") =>
@@ -115,4 +115,16 @@ show(tally="votes", log="log", table=["log"])
     }
   }
   assert.deepEqual(found, []);
+});
+
+test("on a phone, the head of each lane has its node's whole name", async () => {
+  const playground = openPlayground("written/redlock-clock-jump");
+  playground.seek(0, playground.cursor().length);
+  for (const run of [playground, await inChinese(playground)])
+    for (const size of [PHONE, [356, 480]]) {
+      const drawn = draw(run, size);
+      const names = drawn.context.frame.nodes.map(({ name }) => name);
+      assert.deepEqual([textsOf(withRole(drawn.scene, "card")), faults(drawn)], [names, []]);
+      assert.equal(names.length, 8);
+    }
 });

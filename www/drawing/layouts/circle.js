@@ -2,6 +2,7 @@
 
 import { boundsOf, centreOf, pointAlong, range, rectAround } from "../geometry.js";
 import { cardHeight, linesNeeded } from "../parts/card-size.js";
+import { groupedBySide } from "../parts/cuts.js";
 import { addRace, addTimerName } from "../parts/race.js";
 import { CARD, CIRCLE, RACE, STAGE } from "../sizes.js";
 import { firstFit } from "../variants.js";
@@ -81,18 +82,21 @@ export function placeOnCircle(space, bounds) {
   const { count, isNarrow, figure } = space;
   const tiles = figure.tiles.slice(0, count);
   if (tiles.length < count || (isNarrow && count > NARROW_CARDS_MAX)) return null;
+  const seats = groupedBySide(space.frame.cuts, range(count), true);
   return firstFit(variants(space), (variant) => {
     const { em, lines, isFlat } = variant;
     const size = { w: Math.round(variant.widthEm * em), h: cardHeight(null, variant) };
     if (size.h > bounds.h || size.w > bounds.w) return null;
     const centres = ellipsePositions(count, size, bounds, isNarrow);
     if (!leavesSpaceForMessages(centres, size, em, isNarrow)) return null;
-    const boxes = centres.map((centre, node) => {
+    const boxes = tiles.map((_, node) => {
+      const seat = seats.indexOf(node);
+      const centre = centres[seat];
       const box = { ...rectAround(centre, size.w, cardHeight(tiles[node], variant)), lines, isFlat };
       if (isNarrow || !partOf(figure, "race")) return box;
       // While the timers panel is shown, a card is compact until its node counts votes. The top card has no neighbour,
       // and can be wider.
-      const extra = node === 0 && count > 2 && count < MANY ? 2 * em : 0;
+      const extra = seat === 0 && count > 2 && count < MANY ? 2 * em : 0;
       const w = box.h < size.h ? Math.min(size.w, CIRCLE.timerCardEm * em) : size.w + extra;
       const side = Math.abs(centre.x - centres[0].x) > 0.8 * size.w ? Math.sign(centre.x - centres[0].x) : 0;
       return { ...box, w, x: box.x + ((1 + side) * (size.w - w)) / 2 };

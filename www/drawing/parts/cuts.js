@@ -72,6 +72,21 @@ export function classifyCuts(cuts) {
 }
 
 /**
+ * Returns the nodes in an order in which each side of a partition stands together. A side of one node is enclosed
+ * wherever it stands, so it moves no node.
+ * @param {number[][]} cuts
+ * @param {number[]} nodes in their usual order
+ * @param {boolean} [isRing] whether the last node is a neighbour of the first
+ */
+export function groupedBySide(cuts, nodes, isRing) {
+  const { sides } = classifyCuts(cuts);
+  const sideOf = (/** @type {number} */ node) => sides.findIndex((side) => side.includes(node));
+  const order = nodes.map(sideOf).filter((side) => sides[side]?.length > 1);
+  const runs = order.filter((side, index) => side !== (isRing ? order.at(index - 1) : order[index - 1])).length;
+  return runs > new Set(order).size ? nodes.toSorted((a, b) => sideOf(a) - sideOf(b)) : nodes;
+}
+
+/**
  * @param {Context} context
  * @param {Pick<import("./network.js").Network, "routeOf"> & {busyPaths?: Point[][]}} network
  * @param {{usedPorts?: number[], linesOf?: (sides: number[][]) => Point[][],

@@ -69,7 +69,8 @@ export function emphasisOf(space) {
   };
   const max = UNCROWDED_MAX[isNarrow ? "narrow" : "wide"];
   const stepCount = sent.length + Number(figure.traces.some(isOfPresentStep));
-  const isCrowd = stepCount + others.length > (isAboutStep(space) ? max : 2 * max);
+  // After a step that sends nothing, such as a drop, the reader is likely to choose among the other messages.
+  const isCrowd = stepCount + others.length > (isAboutStep(space) && sent.length > 0 ? max : 2 * max);
   const announced = examplesOf(sent).slice(0, max);
   const examples = isCrowd ? examplesOf(others.slice(0, 4 * max)).slice(0, Math.max(0, max / 2 - stepCount)) : [];
   return (flight) =>

@@ -29,6 +29,16 @@ import { addCrown, addTimer, nextTimer } from "./symbols.js";
 
 const NORMAL_CLOCK_RATE = 1000;
 
+/** @param {number} w the width of a header @param {number} em */
+const paddingOf = (w, em) => (w < 7 * em ? 6 : CARD.paddingEm * em);
+
+/**
+ * True if headers of this width show all names in full.
+ * @param {Pick<Context, "frame" | "measurer" | "minFontSize">} space @param {number} w @param {number} em
+ */
+export const hasRoomForNames = ({ frame, measurer, minFontSize: size }, w, em) =>
+  frame.nodes.every(({ name }) => measurer.fits(name, { size, weight: 700 }, w - 2 * paddingOf(w, em)));
+
 /** @type {(context: Context, tile: Tile, box: Rect, options?: HeaderOptions) => void} */
 export function addHeader(context, tile, box, options = {}) {
   const { scene, frame, em } = context;
@@ -71,7 +81,7 @@ function emblemOf({ figure, frame, em }, tile, { w, h }) {
  * @type {(box: Rect, em: number, header: Header) => Line[]}
  */
 function linesOf(box, em, { emblem }) {
-  const padding = box.w < 7 * em ? 6 : CARD.paddingEm * em;
+  const padding = paddingOf(box.w, em);
   const [left, right] = [box.x + padding + (emblem ? 2.5 * em : 0), box.x + box.w - padding];
   const hasThree = box.w < 7.6 * em && box.h >= CARD.threeRowHeaderEm * em;
   const offsets = box.h < CARD.twoRowHeaderEm * em || emblem === "crown" ? [0] : hasThree ? [-1, 0, 1] : [-0.5, 0.5];

@@ -25,6 +25,8 @@ export const LANE_HEAD = {
   namePaddingEm: 2.8,
   minStatusEm: 5.8,
   minNameEm: 2.4,
+  /** The least distance between lanes whose heads stand in two rows. */
+  minStaggeredEm: 2.4,
   slimStatusEm: 4.9,
   slimBelow: 900,
   /** The space of a client's lane, as a fraction of a node's. */

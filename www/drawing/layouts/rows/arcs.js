@@ -76,7 +76,8 @@ function detailBox({ block, bounds, margin, em }) {
  * @param {RowsContext} context @returns {Brace | undefined}
  */
 export function addDetail(context) {
-  const { scene, frame, rows, callouts, indexName, small: size, em, t } = context;
+  const { scene, frame, callouts, indexName, small: size, em, t } = context;
+  const rows = context.rows.toSorted((a, b) => a.node - b.node);
   const { entries: count, titleEm, arcsEm, entryEm, padding } = ROWS_DETAIL;
   const lengths = rows.map(({ entries }) => entries.at(-1)?.last ?? 0);
   const callout = callouts.find(({ node, index }) => index && index <= lengths[node]);
@@ -124,7 +125,7 @@ export function addDetail(context) {
  */
 function addBrace({ scene, rows }, callout, columns, bottom) {
   const [first, ...later] = columns.filter(({ last }) => last >= (callout.index ?? 0));
-  const links = rows[callout.node].arcs?.links ?? [];
+  const links = rows.find(({ node }) => node === callout.node)?.arcs?.links ?? [];
   const unlinked = later.findIndex(({ last }) => !links.some(({ from, to }) => from === last && to === last - 1));
   const w = (1 + (unlinked < 0 ? later.length : unlinked)) * first.w;
   const points = bracePath(bottom - ROWS.brace, first.x + ROWS_DETAIL.padding, w - 2 * ROWS_DETAIL.padding);

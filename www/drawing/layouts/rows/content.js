@@ -1,6 +1,7 @@
 // The parts of a figure that the rows show, independent of any size.
 
 import { flightsAt } from "../../flights.js";
+import { groupedBySide } from "../../parts/cuts.js";
 import { isBackground } from "../../parts/focus.js";
 import { partOf, partsOf } from "../context.js";
 
@@ -27,8 +28,9 @@ export function contentOf(space) {
   const { figure, frame, count } = space;
   const tiles = figure.tiles.slice(0, count);
   const controller = count > 1 ? tiles.find((tile) => !partOf(tile, "log")) : undefined;
-  const rows = tiles
-    .filter((tile) => tile !== controller)
+  const nodes = tiles.filter((tile) => tile !== controller).map(({ node }) => node);
+  const rows = groupedBySide(frame.cuts, nodes)
+    .map((node) => tiles[node])
     .map((tile) => ({
       tile,
       node: tile.node,

@@ -91,7 +91,7 @@ function addDisc({ scene, frame, rows, count, small: size }, index, centre, radi
   const target = index < count ? { type: "node", node: index } : { type: "client", client: index - count };
   const name = index < count ? initials(frame, index) : frame.clients[index - count].name;
   const isDown = frame.nodes[index]?.status === "down";
-  const isLeader = !isDown && rows[index]?.tile.isLeader;
+  const isLeader = !isDown && rows.some(({ node, tile }) => node === index && tile.isLeader);
   scene.placer.reserve(rectAround(centre, 2 * radius - CELL.gap));
   scene.group({ key: `disc ${index}`, role: "disc", target }, () => {
     scene.circle(centre, radius, {

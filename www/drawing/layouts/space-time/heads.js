@@ -3,6 +3,7 @@
 
 import { range, rectAround } from "../../geometry.js";
 import { cardHeight } from "../../parts/card-size.js";
+import { hasRoomForNames } from "../../parts/header.js";
 import { LANE_HEAD as HEAD, VALUE_BAND } from "../../sizes/lanes.js";
 import { firstFit } from "../../variants.js";
 import { partOf } from "../context.js";
@@ -11,7 +12,8 @@ import { hasBands, laneOffsets } from "./value-bands.js";
 
 /**
  * @import { Space } from "../context.js"
- * @typedef {{em: number, lines: number}} Variant a head has its status if `lines` is 0, and only its name if -1
+ * @typedef {{em: number, lines: number, rows: number}} Variant a head has its status if `lines` is 0, and only its name
+ *   if -1. The heads of vertical lanes take turns among so many `rows`
  */
 
 /**
@@ -68,17 +70,21 @@ const widestName = ({ frame, measurer }, em) =>
 /** @param {Space} space @param {Variant} variant */
 function verticalLanes(space, variant) {
   const { count, clients, width, height } = space;
-  const { em, lines } = variant;
+  const { em, lines, rows } = variant;
   const available = width - HEAD.gap;
   const clientPitch = Math.min(HEAD.phoneClient, available / (count / HEAD.clientShare + clients.length));
-  const spacing = (available - clients.length * clientPitch) / count;
   const usual = (hasStatus(space) ? HEAD.phoneEm : HEAD.nameEm) * em;
   const snug = Math.max(HEAD.nameEm * em, widestName(space, em) + VALUE_BAND.namePaddingEm * em);
-  const w = Math.min(hasBands(space.data) ? snug : usual, spacing - HEAD.gap);
+  const forNodes = available - clients.length * clientPitch;
+  const w = rows > 1 ? snug : Math.min(hasBands(space.data) ? snug : usual, forNodes / count - HEAD.gap);
+  // Heads that are wider than their lanes need room beside the outer lanes.
+  const spacing = rows > 1 ? (forNodes - w) / (count - 1) : forNodes / count;
+  if (rows > 1 && spacing < Math.max(HEAD.minStaggeredEm * em, (w + HEAD.gap) / rows)) return null;
   const h = cardHeight(null, variant);
-  if (w < (lines < 0 ? HEAD.minNameEm : HEAD.minStatusEm) * em) return null;
-  const bounds = { x: HEAD.gap / 2, y: HEAD.margin + h, w: available, h: height - h - 2 * HEAD.margin };
-  return { w, h, bounds, spacing, clientPitch, start: bounds.x };
+  if (w < (lines < 0 ? HEAD.minNameEm : HEAD.minStatusEm) * em || !hasRoomForNames(space, w, em)) return null;
+  const top = HEAD.margin + rows * (h + HEAD.gap) - HEAD.gap;
+  const bounds = { x: HEAD.gap / 2, y: top, w: available, h: height - top - HEAD.margin };
+  return { w, h, bounds, spacing, clientPitch, start: bounds.x, inset: (forNodes - count * spacing) / 2 };
 }
 
 /** @param {Space} space @param {number} em */
@@ -119,7 +125,8 @@ function horizontalLanes(space, variant, idle) {
   const spacing = even + extra;
   if (spacing < h + HEAD.gap) return null;
   const lift = clients.length > 0 ? 0 : extra / 2 + (extra * gaps * above) / (above + below || 1);
-  return { w, h, bounds, spacing, clientPitch: HEAD.clientShare * spacing, start: bounds.y + titles * em - lift };
+  const start = bounds.y + titles * em - lift;
+  return { w, h, bounds, spacing, clientPitch: HEAD.clientShare * spacing, start, inset: 0 };
 }
 
 /** @param {Space} whole */
@@ -129,14 +136,15 @@ export function placeHeads(whole) {
   const { isNarrow, fontSizes, width } = space;
   // A value band already shows its node's state, so the node's card needs no status line.
   const variants = (hasStatus(space) && !hasBands(space.data) ? [0, -1] : [-1]).flatMap((lines) =>
-    fontSizes.map((em) => ({ em, lines })),
+    fontSizes.map((em) => ({ em, lines, rows: 1 })),
   );
+  if (isNarrow && space.count > 1) variants.push({ em: Math.min(...fontSizes), lines: -1, rows: 2 });
   const busyCount = space.count - idleCount(space);
   return firstFit(variants, (variant) => {
     const idle = { count: space.count - busyCount, pitch: cardHeight(null, { ...variant, lines: -1 }) + 1 };
     const lanes = isNarrow ? verticalLanes(space, variant) : horizontalLanes(space, variant, idle);
     if (!lanes || (space.clients.length > 0 && lanes.clientPitch < HEAD.minClientPitch)) return null;
-    const { w, h, bounds, spacing, clientPitch, start } = lanes;
+    const { w, h, bounds, spacing, clientPitch, start, inset } = lanes;
     /** @type {(v: number, length: number) => import("../../geometry.js").Point} */
     const centre = (v, length) => (isNarrow ? { x: v, y: HEAD.margin + h / 2 } : { x: HEAD.margin + length / 2, y: v });
     const clientLanes = space.clients.map((_, client) => Math.round(start + (client + 0.5) * clientPitch));
@@ -144,12 +152,13 @@ export function placeHeads(whole) {
     const offsets = busyOffsets(space, spacing, isNarrow ? Math.max(w, VALUE_BAND.maxLanes * spacing) : h);
     const offsetOf = (/** @type {number} */ rank) =>
       rank < busyCount ? spacing / 2 + offsets[rank] : busyCount * spacing + (rank - busyCount + 0.5) * idle.pitch;
-    const nodes = ranks.map((rank) => Math.round(start + clientLanes.length * clientPitch + offsetOf(rank)));
+    const nodes = ranks.map((rank) => Math.round(start + clientLanes.length * clientPitch + inset + offsetOf(rank)));
     const radius = Math.min(HEAD.clientRadius, clientPitch / 2 - 1);
     const clientWidth = width < HEAD.slimBelow ? 2 * radius : w;
     const tiles = nodes.map((v, node) => {
       const lines = ranks[node] < busyCount ? variant.lines : -1;
-      return { ...rectAround(centre(v, w), w, cardHeight(null, { ...variant, lines })), lines };
+      const box = rectAround(centre(v, w), w, cardHeight(null, { ...variant, lines }));
+      return { ...box, y: box.y + (ranks[node] % variant.rows) * (h + HEAD.gap), lines };
     });
     const clients = clientLanes.map((v) => ({
       ...rectAround(centre(v, clientWidth), clientWidth, 2 * radius),

@@ -141,7 +141,10 @@ function addLifelines(context, present, hasColours) {
       chart.span({ ...band, key: `${key} colour`, style: { fill: periodColour(colour), opacity: 0.7, radius: 0 } });
     }
     const stroke = byzantine.includes(index) ? "bad" : "soft";
-    chart.lane({ key, v, to: present, style: { stroke, lineWidth: index < count ? 2 : 1 } });
+    // A head in the upper of two rows does not reach the chart.
+    const head = context.isNarrow && index < count ? context.tiles[index] : undefined;
+    const from = head && head.y + head.h;
+    chart.lane({ key, v, from, to: present, style: { stroke, lineWidth: index < count ? 2 : 1 } });
     chart.lane({ key: `${key} future`, v, from: chart.end, to: present, style: { stroke: "soft", ...future } });
   });
 }
