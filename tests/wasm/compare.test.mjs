@@ -1,12 +1,12 @@
 // The headline and the scene of a comparison. crates/web/src/compare/tests.rs checks its runs.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Playground, comparisonOf } from "../../pkg/node.js";
+import { Playground, comparisonOf, linkOfSide } from "../../pkg/node.js";
 import { estimatedText } from "../../www/drawing/font-metrics.js";
 import { bandsScene } from "../../www/drawing/layouts/bands/bands.js";
 import { bandsGrid, minHeightOf } from "../../www/drawing/layouts/bands/grid.js";
 import { headlineOf } from "../../www/features/bands/compare/headline.js";
-import { notesOf } from "../../www/features/bands/compare/words.js";
+import { notesOf, setupOf } from "../../www/features/bands/compare/words.js";
 import { figureOfComparison } from "../../www/features/bands/figures.js";
 import { valueNamesOf } from "../../www/features/bands/words.js";
 import { addWords, fetchWords, translate } from "../../www/i18n/i18n.js";
@@ -68,6 +68,26 @@ test("the headline follows an edit", () => {
     ["shared clients 0", /^There is no client/],
   ])
     assert.match(headline(pageOf("", [edit])), expected);
+});
+
+test("a sentence about a fault's end names the fault", () => {
+  const kafka = "side 1 protocol written kafka";
+  const lasting = headline(pageOf("", [kafka, "replace 0 fault 150 600 partition n3"]));
+  assert.match(lasting, /Kafka’s clients wait up to [\d–]+ ms if the partition lasts/);
+  const two = headline(pageOf("", [kafka, "fault 400 800 crash leader"]));
+  assert.match(two, /Cut off, each side’s clients wait until the partition heals/);
+  assert.doesNotMatch(two, /lasts|a fault ends/);
+});
+
+test("each side has the times and the names of the run that it opens", () => {
+  const page = pageOf("leaders", ["side 1 protocol written kafka", "fault 100 300 partition n3"]);
+  const { script, panels, endMs } = page.figure;
+  const grid = bandsGrid(page.figure, { width: 1244, height: 520 });
+  const texts = textsOf(bandsScene({ ...page, grid, nowMs: endMs, valueNames: valueNamesOf(page) }, estimatedText));
+  const opened = Playground.fromLink(linkOfSide(script, 1, 0));
+  assert.ok(texts.includes(`${opened.cursor().nowMs} ms`) && !texts.includes("0 ms"), texts.join());
+  assert.match(setupOf(page, panels[1]), /^n2 leads/);
+  assert.ok(texts.includes("n4") && texts.some((text) => text.includes("n3 (n4 below)")), texts.join());
 });
 
 test("the notes name the timeouts, a helper and a default that differs", () => {

@@ -160,7 +160,7 @@ export type Headline = {
 seeds: number,
 /**
  * The first finding is about the group of clients for which the two sides differ most. The others are
- * about groups that at least one side delays or fails to serve correctly.
+ * about groups that a side fails to serve correctly, or that the only fault delays.
  */
 findings: Array<Finding>, verdict: Verdict | null,
 };
@@ -236,6 +236,10 @@ export type Service = { "kind": "answers", ms: [number, number],
 } | { "kind": "waitsIfLasting", ms: [number, number],
 } | { "kind": "answersAtFirst", ms: [number, number],
 } | { "kind": "blocked", share: Share,
+/**
+ * The index of the fault whose end all these requests wait for; `None` if there is no single one.
+ */
+fault: number | null,
 } | { "kind": "unanswered", share: Share,
 };
 
@@ -266,7 +270,11 @@ choices: Array<string>,
 /**
  * The number of nodes that hold a copy of the key; `None` if the data is not replicated.
  */
-replicas: number | null, helper: Helper | null,
+replicas: number | null,
+/**
+ * The replicas' names in this side's run. They begin at n2 if an extra helper is n1.
+ */
+replicaNames: Array<string>, helper: Helper | null,
 /**
  * The name of the real product, such as ZooKeeper, if it serves reads locally while this model does not.
  */

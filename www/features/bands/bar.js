@@ -1,5 +1,6 @@
 // The toolbar of the bands figure: playback controls, and the buttons that add requests and faults.
 
+import { clockMs } from "../../drawing/layouts/bands/grid.js";
 import { button, icon } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
 import { anchorOf, standBelow } from "../../ui/popover.js";
@@ -25,6 +26,7 @@ export function createBar(host, page) {
     button(icon(name), () => playback.step(direction), { look: "edge square roomy", label: words, title: words });
 
   page.on("change", () => {
+    const ms = page.isEmpty ? 0 : clockMs(page.figure, Math.floor(playback.simMs));
     const playWords = page.t(playback.playing ? "bar.pause" : "bar.play");
     const alone = page.t("bands.openAlone");
     const own = page.isEmbedded && page.linkTo(`${page.kind}.html`, page.figure.script);
@@ -36,7 +38,7 @@ export function createBar(host, page) {
           ${icon(playback.playing ? "pause" : "play", 15)}<span class="wide-only">${playWords}</span>
         </button>
         ${step("step-forward", page.t("bar.forward"), 1)}
-        <span class="num position">${page.t("bar.ms", { ms: Math.floor(playback.simMs) })}</span>
+        <span class="num position">${page.t("bar.ms", { ms })}</span>
       </div>
       <div class="bar-group end">
         ${page.buttons()}

@@ -2,7 +2,7 @@
 // share.
 
 import { centreOf, clamp } from "../../drawing/geometry.js";
-import { faultsIn } from "../../drawing/layouts/bands/grid.js";
+import { clockMs, faultsIn } from "../../drawing/layouts/bands/grid.js";
 import { anchorOf, openMenu } from "../../ui/popover.js";
 import { callName, clientName } from "./words.js";
 
@@ -176,7 +176,7 @@ export function spanAround(endMs, aroundMs = endMs / 2) {
 /** Offers a read or a write where a client's row was clicked. @param {BandsPage} page @param {MouseEvent} click @param {number} client @param {number} ms */
 export function offerCall(page, click, client, ms) {
   const atMs = clamp(ms, 0, page.figure.callMsMax);
-  const title = `${clientName(page, client)} · ${page.t("bar.ms", { ms: atMs })}`;
+  const title = `${clientName(page, client)} · ${page.t("bar.ms", { ms: clockMs(page.figure, atMs) })}`;
   openMenu(pointOf(click), { title }, [
     {
       label: page.t("bands.addReadHint"),

@@ -5,7 +5,7 @@ import { SvgView } from "../../drawing/backends/svg-view.js";
 import { inflate } from "../../drawing/geometry.js";
 import { bandsScene } from "../../drawing/layouts/bands/bands.js";
 import { faultNames } from "../../drawing/layouts/bands/faults.js";
-import { bandsGrid, faultsIn, minHeightOf } from "../../drawing/layouts/bands/grid.js";
+import { bandsGrid, clockMs, faultsIn, minHeightOf } from "../../drawing/layouts/bands/grid.js";
 import { activeBeside } from "../../lib/dom.js";
 import { withValue } from "../../ui/components.js";
 import { html, live, render } from "../../ui/html.js";
@@ -99,7 +99,7 @@ function faultControls(page, layout, fault) {
         box: { ...bar, x, w: Math.min(GRIP, layout.width - x) },
         name: page.t(kind === "partition" ? `bands.say.${end}` : `compare.say.${end}`),
         ms,
-        text: page.t("bar.ms", { ms }),
+        text: page.t("bar.ms", { ms: clockMs(page.figure, ms) }),
       },
     );
   return [
@@ -109,9 +109,9 @@ function faultControls(page, layout, fault) {
       { fault },
       {
         box: { ...bar, x: bar.x + inset, w: bar.w - 2 * inset },
-        name: faultNames(page.t.bind(page), page.figure.faults[fault])[0],
+        name: faultNames(page.t.bind(page), page.figure, page.figure.faults[fault])[0],
         ms: fromMs,
-        text: page.t("bands.say.span", { from: fromMs, to: toMs }),
+        text: page.t("bands.say.span", { from: clockMs(page.figure, fromMs), to: clockMs(page.figure, toMs) }),
       },
     ),
     grip("from", bar.x + inset - GRIP, fromMs),
@@ -176,6 +176,6 @@ function scrubber(page, { strip, height }) {
   const box = { x: strip.x - 8, y: height - 24, w: strip.w + 16, h: 24 };
   return html`
     <input class="scrubber" type="range" min="0" max=${page.figure.endMs} step="5" .value=${live(String(ms))}
-      .style=${at(box)} aria-label=${page.t("page.time")} aria-valuetext=${page.t("bar.ms", { ms })}
+      .style=${at(box)} aria-label=${page.t("page.time")} aria-valuetext=${page.t("bar.ms", { ms: clockMs(page.figure, ms) })}
       @input=${withValue((value) => page.playback.seek(Number(value)))}>`;
 }

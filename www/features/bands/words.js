@@ -1,5 +1,6 @@
 // The sentences for what the core has found: the headline, and what a screen reader is told of the picture.
 
+import { clockMs, replicasIn, sharedNames } from "../../drawing/layouts/bands/grid.js";
 import { inEnglish } from "../../i18n/phrase.js";
 import { cellsOf, groupName } from "../../drawing/layouts/bands/measures.js";
 import { namesOf } from "../../drawing/layouts/bands/operations.js";
@@ -53,7 +54,8 @@ export function valueNamesOf(page) {
  */
 export function clientName(page, client) {
   const [name, replica] = page.figure.clients[client];
-  return page.t("bands.client", { client: name, replica: page.figure.replicas[replica] });
+  const home = sharedNames(page.t.bind(page), page.figure, [page.figure.replicas[replica]]);
+  return page.t("bands.client", { client: name, replica: home });
 }
 
 /**
@@ -70,11 +72,15 @@ export function outcome(page, panel, index, valueNames) {
   const operation = { ...page.figure.calls[index], ...panel.operations[index] };
   const { atMs, sentMs, answeredMs, staleAtMs } = operation;
   const { name } = namesOf({ t: page.t.bind(page), valueNames }, operation);
-  const parts = [page.t("bands.say.at", { ms: atMs })];
+  const parts = [page.t("bands.say.at", { ms: clockMs(page.figure, atMs) })];
   if (sentMs === null) parts.push(page.t(page.figure.measured ? "compare.say.unsent" : "bands.say.unsent"));
   else {
     if (sentMs > atMs)
-      parts.push(page.t(page.figure.measured ? "compare.say.delayed" : "bands.say.delayed", { ms: sentMs }));
+      parts.push(
+        page.t(page.figure.measured ? "compare.say.delayed" : "bands.say.delayed", {
+          ms: clockMs(page.figure, sentMs),
+        }),
+      );
     if (answeredMs === null) parts.push(page.t("bands.unanswered"));
     else if (operation.awaitsEnd)
       parts.push(
@@ -88,10 +94,14 @@ export function outcome(page, panel, index, valueNames) {
 }
 
 /** The replicas of one run, a sentence each, and its ending or measures. @param {FigurePage} page @param {Panel} panel @param {string[][]} valueNames */
-export function runSummary(page, { bands, ending = "unchanged", agreements = [], measures = [] }, valueNames) {
-  const { replicas, clients, endMs, measured } = page.figure;
+export function runSummary(page, panel, valueNames) {
+  const { bands, ending = "unchanged", agreements = [], measures = [] } = panel;
+  const { clients, endMs, measured } = page.figure;
+  const replicas = replicasIn(page.figure, panel);
   const sentences = bands.map((band, replica) => {
-    const held = band.map(({ value, fromMs }) => page.t("bands.say.held", { value: valueNames[value][0], ms: fromMs }));
+    const held = band.map(({ value, fromMs }) =>
+      page.t("bands.say.held", { value: valueNames[value][0], ms: clockMs(page.figure, fromMs) }),
+    );
     return page.t("bands.say.band", { replica: replicas[replica], values: held.join(page.t("page.and")) });
   });
   if (ending === "converged") sentences.push(page.t("bands.say.converged", { ms: agreements.at(-1) ?? 0 }));

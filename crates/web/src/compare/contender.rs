@@ -2,7 +2,7 @@
 //!
 //! Some protocols need a *helper*: a node that holds no replica, such as a configuration service. Such a side
 //! has one node more than the comparison, so the comparison's replica n1 is its node n2. Only this file and
-//! [`super::side`] see a side's own node numbers.
+//! [`super::side`] see a side's own node numbers; the page gets them only as names.
 
 use crate::bands::{Reach, Run};
 use consensus_playground::model::ids::EndpointSet;

@@ -5,6 +5,7 @@ use super::headline::{Flaw, Service, Verdict};
 use super::measures::Location;
 use super::tests::{after, faults, imported, opened};
 use super::*;
+use consensus_playground::model::view::Shape;
 use consensus_playground::scenario::comparison::CHOICES;
 use consensus_playground::world::Status;
 
@@ -337,4 +338,46 @@ fn a_setting_is_checked_in_the_cluster_with_its_helper() {
     assert_eq!(opened(&figure, 1, 0).config().nodes, 4);
     assert!(compared(&figure.script, "side 1 set backups 3", Some("")).is_err());
     assert!(compared("quorums", "side 1 set replicas 4", Some("")).is_err());
+}
+
+#[test]
+fn among_several_faults_a_claim_names_the_one_that_blocks_and_has_only_actual_waits() {
+    let crash = "fault 400 800 crash leader";
+    let figure = after("quorums", &[KAFKA, crash]);
+    let found = findings(&figure);
+    let cut_off = &found.iter().find(|it| it.0 == Location::CutOff).unwrap().1;
+    let waits_for_the_partition =
+        |it: &Service| matches!(it, Service::Blocked { fault: Some(0), .. });
+    assert!(cut_off.iter().all(waits_for_the_partition), "{found:?}");
+    let mut services = found.iter().flat_map(|it| &it.1);
+    assert!(!services.any(|it| matches!(it, Service::WaitsIfLasting { .. })), "{found:?}");
+    // The claim is true: if the partition lasts, the clients that are cut off get no answer on either side.
+    let lasting = after("quorums", &[KAFKA, crash, "replace 0 fault 100 1200 partition n3"]);
+    let group = lasting.groups.iter().position(|it| it.location == Location::CutOff).unwrap();
+    assert!(lasting.panels.iter().all(|side| side.measures[group].answered == 0));
+}
+
+#[test]
+fn with_several_faults_only_the_first_finding_is_about_delays() {
+    for crash in
+        ["fault 300 900 crash leader", "fault 800 1100 crash n2", "fault 0 600 crash leader"]
+    {
+        let found = findings(&after("quorums", &[KAFKA, crash]));
+        let is_timed = |it: &Service| matches!(it, Service::Waits { .. } | Service::Answers { .. });
+        assert!(!found[1..].iter().any(|it| it.1.iter().all(is_timed)), "{crash}: {found:?}");
+    }
+}
+
+#[test]
+fn an_opened_side_has_the_time_and_the_leaders_of_the_figure() {
+    let figure = after("leaders", &[KAFKA]);
+    for (index, side) in figure.panels.iter().enumerate() {
+        assert!(side.elections.len() > 1);
+        for (ms, leader) in side.elections.iter().flat_map(|(ms, it)| [(*ms, it), (ms + 7, it)]) {
+            let world = opened(&figure, index, ms);
+            assert_eq!(world.now_ms(), figure.origin_ms + ms);
+            let node = NodeId::from_name(&side.replica_names[*leader], u16::MAX).unwrap();
+            assert_eq!(world.node_view(node).shape, Shape::Double);
+        }
+    }
 }

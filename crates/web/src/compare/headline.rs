@@ -19,7 +19,7 @@ pub(crate) struct Headline {
     /// The number of seeds that have been tried.
     pub seeds: usize,
     /// The first finding is about the group of clients for which the two sides differ most. The others are
-    /// about groups that at least one side delays or fails to serve correctly.
+    /// about groups that a side fails to serve correctly, or that the only fault delays.
     pub findings: Vec<Finding>,
     pub verdict: Option<Verdict>,
 }
@@ -66,7 +66,7 @@ pub(crate) enum Service {
     Waits {
         ms: Span,
     },
-    /// A request was answered sooner because the faults ended. `ms` has the waits if the faults continue.
+    /// A request was answered sooner because the only fault ended. `ms` has the waits if it continues.
     WaitsIfLasting {
         ms: Span,
     },
@@ -76,6 +76,8 @@ pub(crate) enum Service {
     },
     Blocked {
         share: Share,
+        /// The index of the fault whose end all these requests wait for; `None` if there is no single one.
+        fault: Option<usize>,
     },
     Unanswered {
         share: Share,
@@ -126,12 +128,16 @@ pub(crate) enum Verdict {
     NeitherFaster,
 }
 
-/// For each seed, the outcomes of the requests of one group of clients on one side.
-struct Fates(Vec<Vec<Fate>>);
+/// The outcomes of the requests of one group of clients on one side.
+struct Fates {
+    by_seed: Vec<Vec<Fate>>,
+    /// Each of several faults would cause another wait if it lasted, so only the actual waits are stated.
+    has_several_faults: bool,
+}
 
 impl Fates {
     fn counts(&self, is_so: fn(&Fate) -> bool) -> impl Iterator<Item = u64> {
-        self.0.iter().map(move |fates| fates.iter().filter(|fate| is_so(fate)).count() as u64)
+        self.by_seed.iter().map(move |fates| fates.iter().filter(|fate| is_so(fate)).count() as u64)
     }
 
     fn share(&self, is_so: fn(&Fate) -> bool, among: fn(&Fate) -> bool) -> Option<Share> {
@@ -140,8 +146,25 @@ impl Fates {
     }
 
     fn longest_ms(&self) -> Vec<u64> {
-        let wait_ms = |fate: &Fate| fate.lasting_wait_ms.or(fate.wait_ms);
-        self.0.iter().map(|fates| fates.iter().filter_map(wait_ms).max().unwrap_or(0)).collect()
+        let wait_ms = |fate: &Fate| {
+            fate.lasting_wait_ms.filter(|_| !self.has_several_faults).or(fate.wait_ms)
+        };
+        self.by_seed
+            .iter()
+            .map(|fates| fates.iter().filter_map(wait_ms).max().unwrap_or(0))
+            .collect()
+    }
+
+    /// True if the end of a fault has shortened a wait.
+    fn is_cut_short(&self) -> bool {
+        self.by_seed.iter().flatten().any(|fate| fate.lasting_wait_ms.is_some())
+    }
+
+    /// The first fault that blocks every blocked request on its own.
+    fn blocker(&self) -> Option<usize> {
+        let blocked = self.by_seed.iter().flatten().filter(|fate| fate.is_blocked);
+        let common = blocked.fold(u64::MAX, |common, fate| common & fate.blockers);
+        (common != 0).then(|| common.trailing_zeros() as usize)
     }
 
     fn claim(&self) -> Claim {
@@ -150,8 +173,8 @@ impl Fates {
         let service = if let Some(share) = of_all(|it| it.wait_ms.is_none() && !it.is_blocked) {
             Service::Unanswered { share }
         } else if let Some(share) = of_all(|it| it.is_blocked) {
-            Service::Blocked { share }
-        } else if of_all(|it| it.lasting_wait_ms.is_some()).is_some() {
+            Service::Blocked { share, fault: self.blocker() }
+        } else if self.is_cut_short() && !self.has_several_faults {
             Service::WaitsIfLasting { ms }
         } else if of_all(|it| it.waits).is_some() {
             Service::Waits { ms }
@@ -209,12 +232,13 @@ impl Headline {
     /// Computes the headline. `trials` has the results of both sides for each seed. Returns `None` if
     /// `groups` is empty, which means that there are no requests.
     pub fn of(groups: &[Group], sides: &[Side], trials: &[[Trial; 2]]) -> Option<Headline> {
+        let has_several_faults = sides[0].targets.len() > 1;
         let fates_of = |group: &Group| {
             [0, 1].map(|side| {
                 let of_seed = |pair: &[Trial; 2]| {
                     group.calls.iter().map(|it| pair[side].fates[it.0]).collect()
                 };
-                Fates(trials.iter().map(of_seed).collect())
+                Fates { by_seed: trials.iter().map(of_seed).collect(), has_several_faults }
             })
         };
         let fates: Vec<[Fates; 2]> = groups.iter().map(fates_of).collect();
@@ -229,11 +253,10 @@ impl Headline {
             claims: fates[group].iter().map(Fates::claim).collect(),
         };
         let mut findings = vec![finding(lead)];
-        findings.extend(
-            others
-                .map(finding)
-                .filter(|it| it.claims.iter().any(|claim| !claim.serves_all() || claim.waits())),
-        );
+        // Several faults delay nearly every client, and a number for each group would bury the first finding.
+        let is_notable =
+            |claim: &Claim| !claim.serves_all() || claim.waits() && !has_several_faults;
+        findings.extend(others.map(finding).filter(|it| it.claims.iter().any(is_notable)));
         for (index, side) in sides.iter().enumerate() {
             let violations = trials.iter().filter_map(|pair| pair[index].violation);
             // If stale reads are already reported, do not also report the invariant violation behind them.
@@ -277,6 +300,10 @@ fn verdict(
     }
     let claims = &findings[0].claims;
     if !claims.iter().all(Claim::serves_all) {
+        return None;
+    }
+    // These waits tell when a fault ended, and not which protocol is faster.
+    if fates.iter().any(|it| it.has_several_faults && it.is_cut_short()) {
         return None;
     }
     let ms = [0, 1].map(|side| sides[side].timeouts.first().map_or(0, |timeout| timeout.ms.1));

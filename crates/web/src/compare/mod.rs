@@ -174,7 +174,10 @@ pub fn link_of_side(text: &str, side: usize, at_ms: u64) -> Result<String, Sessi
     let plan = comparison.resolved();
     let warm = Contender::of(&comparison, &plan, side.min(1)).warmed_up();
     let mut run = warm.map_err(SessionError::text)?;
-    run.play(plan.end_ms).map_err(SessionError::text)?;
+    // The first stop adds a step at exactly that time, so that the playground's clock shows it.
+    for until_ms in [at_ms.min(plan.end_ms), plan.end_ms] {
+        run.play(until_ms).map_err(SessionError::text)?;
+    }
     let mut scenario = run.loaded.scenario;
     let timeline =
         Timeline::open(scenario.clone()).map_err(|error| SessionError::text(error.said()))?;

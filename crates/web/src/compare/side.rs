@@ -28,6 +28,8 @@ pub(crate) struct Side {
     pub choices: Vec<&'static str>,
     /// The number of nodes that hold a copy of the key; `None` if the data is not replicated.
     pub replicas: Option<usize>,
+    /// The replicas' names in this side's run. They begin at n2 if an extra helper is n1.
+    pub replica_names: Vec<String>,
     pub helper: Option<Helper>,
     /// The name of the real product, such as ZooKeeper, if it serves reads locally while this model does not.
     pub reads_unlike: Option<&'static str>,
@@ -141,6 +143,7 @@ impl Side {
             descriptor,
             choices: Vec::new(),
             replicas: None,
+            replica_names: (added..config.nodes).map(|node| NodeId(node).to_string()).collect(),
             helper,
             reads_unlike: example.filter(|name| *name == "zab").map(|_| "ZooKeeper"),
             timeouts: timeouts_of(run),

@@ -28,10 +28,12 @@ pub(super) struct Trial {
 pub(super) struct Fate {
     /// The time until the answer; `None` if the request is never answered.
     pub wait_ms: Option<u64>,
-    /// How long the request would wait if the faults continued; `None` unless their end clearly shortened it.
+    /// How long the request would wait if a fault continued; `None` unless its end clearly shortened it.
     pub lasting_wait_ms: Option<u64>,
     /// True if the request cannot be served as long as the faults last.
     pub is_blocked: bool,
+    /// A bit for each fault of the plan that blocks the request even if the other faults end.
+    pub blockers: u64,
     /// True if the faults delayed the request; see `mark_waits`.
     pub waits: bool,
     pub is_refusal: bool,
@@ -76,31 +78,32 @@ impl Trial {
     }
 
     /// Appends the trial as numbers, the form in which the page stores it between calls.
-    pub fn write(&self, numbers: &mut Vec<u32>) {
-        let optional = |number: Option<u64>| number.map_or(0, |it| it as u32 + 1);
+    pub fn write(&self, numbers: &mut Vec<u64>) {
+        let optional = |number: Option<u64>| number.map_or(0, |it| it + 1);
         numbers.push(optional(self.violation.map(u64::from)));
         for it in &self.fates {
             let flags =
                 [it.is_blocked, it.waits, it.is_refusal, it.is_judged, it.is_stale, it.expires];
-            let bits = flags.into_iter().rev().fold(0, |bits, flag| bits << 1 | u32::from(flag));
-            numbers.extend([optional(it.wait_ms), optional(it.lasting_wait_ms), bits]);
+            let bits = flags.into_iter().rev().fold(0, |bits, flag| bits << 1 | u64::from(flag));
+            numbers.extend([optional(it.wait_ms), optional(it.lasting_wait_ms), it.blockers, bits]);
         }
     }
 
     /// The inverse of [`Trial::write`]; `None` at the end of the numbers.
-    pub fn read(numbers: &mut impl Iterator<Item = u32>, calls: usize) -> Option<Trial> {
-        let optional = |number: u32| u64::from(number).checked_sub(1);
+    pub fn read(numbers: &mut impl Iterator<Item = u64>, calls: usize) -> Option<Trial> {
+        let optional = |number: u64| number.checked_sub(1);
         let mut trial =
             Trial { violation: optional(numbers.next()?).map(|it| it as u8), fates: Vec::new() };
         for _ in 0..calls {
             let (wait_ms, lasting_wait_ms) = (optional(numbers.next()?), optional(numbers.next()?));
-            let bits = numbers.next()?;
+            let (blockers, bits) = (numbers.next()?, numbers.next()?);
             let [is_blocked, waits, is_refusal, is_judged, is_stale, expires] =
                 [0, 1, 2, 3, 4, 5].map(|place| bits >> place & 1 == 1);
             trial.fates.push(Fate {
                 wait_ms,
                 lasting_wait_ms,
                 is_blocked,
+                blockers,
                 waits,
                 is_refusal,
                 is_judged,
@@ -131,6 +134,13 @@ fn lasting(faults: &[Fault], ms: u64) -> Vec<Fault> {
     begun
         .map(|it| Fault { to_ms: if it.to_ms >= ms { u64::MAX } else { it.to_ms }, ..*it })
         .collect()
+}
+
+/// The plan's faults, with only the one at `index` extended for ever.
+fn lasting_alone(faults: &[Fault], index: usize) -> Vec<Fault> {
+    let mut faults = faults.to_vec();
+    faults[index].to_ms = u64::MAX;
+    faults
 }
 
 /// Continues the run until the requests at the indices `calls` are answered or abandoned, or until
@@ -165,37 +175,38 @@ fn mark_waits(run: &Run, usual: &Run, limit_ms: u64, fates: &mut [Fate]) {
 }
 
 /// Marks the requests that are blocked by a fault. A request that is answered after a fault ends may have
-/// needed that end, or only a long timeout. Rerunning with the fault never ending tells which.
+/// needed that end, or only a long timeout. Rerunning with that fault never ending tells which.
 fn mark_blocked(warm: &Run, played: &Run, limit_ms: u64, fates: &mut [Fate]) {
     let plan = &played.plan;
-    let outlasted_end = |(call, fate): (usize, &Fate)| {
-        let due_ms = plan.calls[call].at_ms;
-        let ends =
-            plan.faults.iter().map(|fault| fault.to_ms).filter(|ms| fate.waits && due_ms < *ms);
-        match fate.wait_ms {
-            Some(wait_ms) => ends.filter(|ms| *ms <= due_ms + wait_ms).max(),
-            None => ends.max().filter(|ms| *ms == plan.end_ms),
+    for (index, fault) in plan.faults.iter().enumerate() {
+        let outlasts = |call: &usize| {
+            let (due_ms, fate) = (plan.calls[*call].at_ms, fates[*call]);
+            let end_ms = fate.wait_ms.map(|wait_ms| due_ms + wait_ms);
+            fate.waits
+                && due_ms < fault.to_ms
+                && end_ms.map_or(fault.to_ms == plan.end_ms, |ms| fault.to_ms <= ms)
+        };
+        let calls = Vec::from_iter((0..fates.len()).filter(outlasts));
+        if calls.is_empty() {
+            continue;
         }
-    };
-    let mut ends: Vec<Option<u64>> = fates.iter().enumerate().map(outlasted_end).collect();
-    while let Some(end_ms) = ends.iter().find_map(|end| *end) {
-        let calls = Vec::from_iter(
-            (0..ends.len()).filter(|call| ends[*call].take_if(|ms| *ms == end_ms).is_some()),
-        );
-        let mut run = warm.with_faults(lasting(&plan.faults, end_ms));
+        let mut run = warm.with_faults(lasting_alone(&plan.faults, index));
         if !finish(&mut run, &calls, limit_ms) {
             continue;
         }
         for call in calls {
             let (fate, lasting) = (&mut fates[call], Fate::of(&run, call));
             match lasting.wait_ms.filter(|_| !lasting.is_refusal) {
-                None => fate.is_blocked = !fate.is_refusal || lasting.wait_ms.is_none(),
+                None if fate.is_refusal && lasting.is_refusal => {}
+                None => fate.blockers |= 1 << index,
                 // Ignore a difference of up to 25%, which the timing of the client's retries can explain.
                 Some(ms) if fate.wait_ms.is_some_and(|own| 4 * ms > 5 * own) => {
-                    fate.lasting_wait_ms = Some(ms)
+                    fate.lasting_wait_ms = fate.lasting_wait_ms.max(Some(ms))
                 }
                 Some(_) => {}
             }
+            // Faults that last beyond the figure can block a request together, although none does so alone.
+            fate.is_blocked = fate.blockers != 0 || fate.wait_ms.is_none();
         }
     }
 }
@@ -205,13 +216,15 @@ fn mark_blocked(warm: &Run, played: &Run, limit_ms: u64, fates: &mut [Fate]) {
 fn mark_expiring(warm: &Run, played: &Run, limit_ms: u64, fates: &mut [Fate]) {
     let (plan, sites) = (&played.plan, played.loaded.world.sites());
     let served = plan.calls.iter().enumerate().find_map(|(index, call)| {
-        let cut = plan
-            .faults_at(call.at_ms)
-            .find(|it| it.is_partition() && it.affects(call.client, sites))?;
-        fates[index].wait_ms.filter(|ms| call.at_ms + ms < cut.to_ms).map(|_| (index, cut.to_ms))
+        let answered_ms = call.at_ms + fates[index].wait_ms?;
+        let cut = plan.faults.iter().position(|it| {
+            let covers = it.from_ms <= call.at_ms && answered_ms < it.to_ms;
+            covers && it.is_partition() && it.affects(call.client, sites)
+        })?;
+        Some((index, cut))
     });
-    let Some((call, end_ms)) = served else { return };
-    let mut run = warm.with_faults(lasting(&plan.faults, end_ms));
+    let Some((call, cut)) = served else { return };
+    let mut run = warm.with_faults(lasting_alone(&plan.faults, cut));
     let again = Request { due_ms: plan.origin_ms + limit_ms, ..run.loaded.request(call).clone() };
     let again = run.loaded.schedule(again);
     let until_ms = limit_ms + AFTERWARDS_MS + 2 * fates[call].wait_ms.unwrap_or(0);

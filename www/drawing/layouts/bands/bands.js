@@ -8,7 +8,7 @@ import { BANDS, MEASURED } from "../../sizes/bands.js";
 import { LaneChart } from "../lanes/chart.js";
 import { roundTicks } from "../lanes/plot.js";
 import { addFaultBars, addFaults } from "./faults.js";
-import { fillOf, spanOf } from "./grid.js";
+import { clockMs, fillOf, replicasIn, spanOf } from "./grid.js";
 import { addMeasures } from "./measures.js";
 import { addOperations } from "./operations.js";
 
@@ -53,12 +53,14 @@ export function bandsScene(input, measurer) {
 }
 
 /** @param {LaneChart} chart @param {Input} input */
-function addAxis(chart, { figure: { endMs, measured }, grid, t }) {
-  const { ticksMax } = measured ? MEASURED : BANDS;
+function addAxis(chart, { figure, grid, t }) {
+  const [startMs, endMs] = [clockMs(figure, 0), clockMs(figure, figure.endMs)];
+  const { ticksMax } = figure.measured ? MEASURED : BANDS;
   const bottom = grid.axisY + BANDS.tickLength;
-  for (const ms of roundTicks(0, endMs, grid.strip.w > ticksMax * BANDS.tickSpacing ? ticksMax : 5)) {
-    const u = grid.x(ms);
-    const hasUnit = ms === 0 || (grid.isWide && ms < endMs);
+  const ticks = roundTicks(startMs, endMs, grid.strip.w > ticksMax * BANDS.tickSpacing ? ticksMax : 5);
+  for (const ms of ticks) {
+    const u = grid.x(ms - startMs);
+    const hasUnit = ms === ticks[0] || (grid.isWide && ms < endMs);
     chart.rule({
       key: `tick ${ms}`,
       u,
@@ -79,10 +81,11 @@ function addAxis(chart, { figure: { endMs, measured }, grid, t }) {
  */
 function addRun(run) {
   const { chart, figure, grid, nowMs, t } = run;
+  const names = replicasIn(figure, run.panel);
   const clients = figure.clients.map(([client, replica]) =>
-    grid.isWide ? t("bands.client", { client, replica: figure.replicas[replica] }) : client,
+    grid.isWide ? t("bands.client", { client, replica: names[replica] }) : client,
   );
-  const replicas = figure.replicas.map((name, node) => {
+  const replicas = names.map((name, node) => {
     const site = grid.isWide && figure.sites.find(({ nodes }) => nodes.includes(node));
     const room = grid.nameWidth - 3 * grid.fontSize;
     return site ? `${chart.scene.measurer.truncate(site.name, { size: grid.fontSize }, room)} ${name}` : name;

@@ -3,7 +3,7 @@
 import { centreOf, inflate, range } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
 import { BANDS } from "../../sizes/bands.js";
-import { PLANNED, faultsIn, isTorn, spanOf } from "./grid.js";
+import { PLANNED, faultsIn, isTorn, sharedNames, spanOf } from "./grid.js";
 
 /**
  * @import { FaultView as Fault } from "../../../../crates/web/types/compare.js"
@@ -14,9 +14,9 @@ import { PLANNED, faultsIn, isTorn, spanOf } from "./grid.js";
 
 const SOFT = /** @type {const} */ ({ colour: "soft", paddingX: 2 });
 
-/** A fault's names, longest first. @param {Input["t"]} t @param {Fault} fault */
-export function faultNames(t, { kind, subjects, role, takesClients }) {
-  const values = { replica: role ? t(`compare.role.${role}`) : subjects.join(", ") };
+/** A fault's names, longest first. @param {Input["t"]} t @param {Input["figure"]} figure @param {Fault} fault */
+export function faultNames(t, figure, { kind, subjects, role, takesClients }) {
+  const values = { replica: role ? t(`compare.role.${role}`) : sharedNames(t, figure, subjects) };
   if (kind !== "partition") return [t(`compare.fault.${kind}`, values), t(`compare.short.${kind}`, values)];
   const short = t("bands.cutOff", values);
   if (subjects.length > 1) return [t(takesClients ? "compare.cut.theirClients" : "compare.cut.many", values), short];
@@ -38,7 +38,8 @@ export function addFaultBars(chart, input) {
 }
 
 /** @param {LaneChart} chart @param {Input} input @param {number} index */
-function addBar(chart, { figure: { faults, endMs }, grid, t }, index) {
+function addBar(chart, { figure, grid, t }, index) {
+  const { faults, endMs } = figure;
   const [fault, strip, key] = [faults[index], grid.strips[index], `fault ${index}`];
   const bar = grid.during(strip, fault.fromMs, fault.toMs);
   const { y } = centreOf(bar);
@@ -52,7 +53,7 @@ function addBar(chart, { figure: { faults, endMs }, grid, t }, index) {
   const addName = (positions) =>
     chart.label({
       key: `${key} name`,
-      texts: faultNames(t, fault),
+      texts: faultNames(t, figure, fault),
       style: { ...SOFT, colour: "bad", weight: 700 },
       positions,
     });

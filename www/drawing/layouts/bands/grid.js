@@ -14,8 +14,29 @@ import { BANDS, MEASURED } from "../../sizes/bands.js";
  *
  * @typedef {Pick<Compared, "script" | "endMs" | "replicas" | "clients" | "faults" | "values" | "sites" | "key"> & {
  *   isFirst: boolean, callMsMax: number, faultMsMin: number, calls: Call[], panels: Panel[],
- *   takesRequests?: boolean, measured?: Pick<Compared, "period" | "groups">}} Figure only a comparison is `measured`
+ *   originMs?: number, takesRequests?: boolean, measured?: Pick<Compared, "period" | "groups">}} Figure only a comparison is `measured`
  */
+
+/**
+ * Converts a time of the figure to the time on its runs' clock, which includes a comparison's warm-up. Readers see only
+ * the latter, so that a side has the same times when it is opened in the playground.
+ * @param {Pick<Figure, "originMs">} figure @param {number} ms
+ */
+export const clockMs = ({ originMs = 0 }, ms) => originMs + ms;
+
+/** The replicas' names in one run. @param {Pick<Figure, "replicas">} figure @param {Partial<Panel>} panel */
+export const replicasIn = ({ replicas }, { replicaNames = replicas }) => replicaNames;
+
+/**
+ * Lists the subjects of something that applies to all runs, such as a fault, with both names if the runs differ.
+ * @param {import("../../../locale/keys.js").Translate} t @param {Figure} figure @param {string[]} subjects
+ */
+export function sharedNames(t, figure, subjects) {
+  const [first, second] = figure.panels.map((panel) =>
+    subjects.map((name) => replicasIn(figure, panel)[figure.replicas.indexOf(name)] ?? name).join(", "),
+  );
+  return first === second ? first : t("compare.otherBelow", { first, second });
+}
 
 /**
  * Returns the dimensions of the grid that depend on the width but not on the height.

@@ -4,6 +4,7 @@ import { isCoreError, reasonWords, whyOf } from "../../../core/errors.js";
 import { noteRounding } from "../../../core/rounding.js";
 import { sourceOf, termTable } from "../../../core/search-terms.js";
 import { addModuleFile } from "../../../core/user-modules.js";
+import { sharedNames } from "../../../drawing/layouts/bands/grid.js";
 import { button, buttons, details, fileButton, options, verbatim, withValue } from "../../../ui/components.js";
 import { html, live, render } from "../../../ui/html.js";
 import { openPanel } from "../../../ui/popover.js";
@@ -145,6 +146,7 @@ function settingFields(page, side, set) {
 export function openClusterForm(page, anchor) {
   const form = openForm(page, anchor, page.t("compare.onBoth"), (apply) => {
     const { cluster, originMs, endMs, clients, replicas } = page.figure;
+    const homes = replicas.map((value) => ({ value, words: sharedNames(page.t.bind(page), page.figure, [value]) }));
     const lines = cluster.trim().split("\n");
     const counts = NUMBERS.map((keyword) => lines.find((line) => line.startsWith(`${keyword} `)) ?? "");
     // The typed lines may set their own numbers of nodes and clients, which then replace those of the fields.
@@ -172,7 +174,7 @@ export function openClusterForm(page, anchor) {
       ),
       clients.map(([client, home]) => {
         const move = withValue((node) => apply(`home ${client} ${node}`));
-        const control = html`<select @change=${move}>${options(verbatim(replicas), replicas[home])}</select>`;
+        const control = html`<select @change=${move}>${options(homes, replicas[home])}</select>`;
         return field(page.t("compare.field.home", { client }), control);
       }),
       field(page.t("compare.field.lines"), area, page.t("compare.field.linesHint")),

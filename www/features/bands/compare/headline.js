@@ -1,5 +1,6 @@
 // Puts the headline of a comparison into words. The core decides what it claims (crates/web/src/compare/headline.rs).
 
+import { clockMs } from "../../../drawing/layouts/bands/grid.js";
 import { lookUp } from "../../../i18n/i18n.js";
 import { nameOf, sideNames, spanText } from "./words.js";
 
@@ -30,6 +31,16 @@ function qualified(page, what, seeds) {
 /** @param {Share} share */
 const numbersOf = ({ count, of }) => ({ count: spanText(count), of });
 
+/** The end of the fault at `index`, or of any fault. @param {Page} page @param {number | null} index */
+function untilOf(page, index) {
+  const { figure } = page;
+  if (index === null) return page.t(`compare.until.${figure.period}`);
+  const { kind, toMs } = figure.faults[index];
+  const until = page.t(`compare.until.${kind}`);
+  const isAmbiguous = figure.faults.filter((fault) => fault.kind === kind).length > 1;
+  return isAmbiguous ? page.t("compare.untilAt", { until, ms: clockMs(figure, toMs) }) : until;
+}
+
 /** @param {Page} page @param {string} name @param {Claim["service"]} service @param {boolean} onlyReads @returns {Piece[]} */
 function serviceOf(page, name, service, onlyReads) {
   /** @type {(frame: "clients" | "does", what: string) => Piece[]} */
@@ -39,10 +50,12 @@ function serviceOf(page, name, service, onlyReads) {
     const reads = onlyReads ? "Reads" : "";
     if (service.kind === "answers") return [{ text: page.t(`compare.say.answers${reads}`, { name, ms }) }];
     if (service.kind === "answersAtFirst") return say("does", page.t(`compare.say.answersAtFirst${reads}`, { ms }));
-    return say("clients", page.t(`compare.say.${service.kind}`, { ms }));
+    if (service.kind === "waits") return say("clients", page.t("compare.say.waits", { ms }));
+    const lasts = page.t(`compare.lasts.${page.figure.faults[0].kind}`);
+    return say("clients", page.t("compare.say.waitsIfLasting", { ms, lasts }));
   }
   const { share } = service;
-  const values = { ...numbersOf(share), until: page.t(`compare.until.${page.figure.period}`) };
+  const values = { ...numbersOf(share), until: untilOf(page, "fault" in service ? service.fault : null) };
   const isTotal = service.kind === "blocked" && share.count[0] === share.of;
   const what = page.t(isTotal ? "compare.say.allBlocked" : `compare.say.${service.kind}`, values);
   return say(isTotal ? "clients" : "does", qualified(page, what, share.seeds));
@@ -94,7 +107,7 @@ function headlineWithoutRequests(page, names) {
   const { panels, takesRequests, clients } = page.figure;
   const violations = panels.flatMap((side, index) => {
     if (!side.violation) return [];
-    const [id, ms] = side.violation;
+    const [id, ms] = [side.violation[0], clockMs(page.figure, side.violation[1])];
     const what = page.t("compare.say.violation", { invariant: nameOf(page, side, id) });
     return stressed(page.t("compare.say.violates", { name: names[index], what: STRESS, ms }), what, "bad");
   });

@@ -1,5 +1,6 @@
 // The menus of a comparison: its questions, a new fault, and the subject of a fault.
 
+import { sharedNames } from "../../../drawing/layouts/bands/grid.js";
 import { faultNames } from "../../../drawing/layouts/bands/faults.js";
 import { openMenu } from "../../../ui/popover.js";
 import { spanAround } from "../editing.js";
@@ -35,7 +36,7 @@ const hasLeader = (page) => page.figure.panels.some(({ elections }) => elections
 export function openNewFaultMenu(page, anchor) {
   const { replicas, sites, endMs, clients, takesRequests } = page.figure;
   /** @param {Fault["kind"]} kind @param {string} subject */
-  const fault = (kind, subject, name = subject) => ({
+  const fault = (kind, subject, name = sharedNames(page.t.bind(page), page.figure, [subject])) => ({
     label: page.t(`compare.add.${kind}`, { subject: name }),
     icon: ICONS[kind],
     run: () => page.setFault(null, { kind, subjects: [subject], ...spanAround(endMs) }),
@@ -70,7 +71,7 @@ export function openFaultMenu(page, anchor, index) {
   const nodes = fault.role ? [] : fault.nodes;
   /** @type {(subject: string, subjects?: string[], checked?: boolean) => import("../../../ui/popover.js").MenuRow} */
   const row = (subject, subjects = [subject], checked = fault.subjects.includes(subject)) => ({
-    label: page.t(`compare.add.${kind}`, { subject }),
+    label: page.t(`compare.add.${kind}`, { subject: sharedNames(page.t.bind(page), page.figure, [subject]) }),
     icon: ICONS[kind],
     checked,
     run: () => page.setFault(index, subjects.length > 0 ? { ...fault, subjects } : null),
@@ -81,7 +82,7 @@ export function openFaultMenu(page, anchor, index) {
   // A partition of three nodes always isolates exactly one, so choosing a node replaces the selection.
   const toggled = (/** @type {number} */ node) =>
     replicas.filter((_, other) => (replicas.length > 3 && nodes.includes(other)) !== (other === node));
-  return openMenu(anchor, { title: faultNames(page.t.bind(page), fault)[0] }, [
+  return openMenu(anchor, { title: faultNames(page.t.bind(page), page.figure, fault)[0] }, [
     ...roles.map((role) => row(page.t(`compare.role.${role}`), [role], fault.role === role)),
     ...choices.map((subject) => row(subject)),
     ...(kind === "partition" ? replicas.map((name, node) => row(name, toggled(node), nodes.includes(node))) : []),

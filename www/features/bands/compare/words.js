@@ -1,5 +1,6 @@
 // The names of a comparison's sides, and the notes on them.
 
+import { clockMs, replicasIn } from "../../../drawing/layouts/bands/grid.js";
 import { plain } from "../../../core/names.js";
 import { lookUp } from "../../../i18n/i18n.js";
 
@@ -54,7 +55,7 @@ const helperOf = (page, side) => (side.helper?.role ? said(page, side, side.help
  * @param {Page} page @param {Side} side
  */
 export function setupOf(page, side) {
-  const all = side.elections.map(([, node]) => page.figure.replicas[node]);
+  const all = side.elections.map(([, node]) => replicasIn(page.figure, side)[node]);
   const [first, ...later] = all.filter((node, index) => node !== all[index - 1]);
   const isSuccession = first && new Set(side.elections.map(([ms]) => ms)).size === all.length;
   const leaders = page.t(later.length > 0 ? "compare.leaders" : "compare.leader", { first, later: later.join(", ") });
@@ -94,7 +95,7 @@ function timerName(page, side, name) {
  * @param {Page} page @param {Side} side
  */
 function rolesOf(page, side) {
-  const { faults, replicas } = page.figure;
+  const [{ faults }, replicas] = [page.figure, replicasIn(page.figure, side)];
   const { helper, elections, targets } = side;
   const standIns = faults.flatMap(({ role }, index) =>
     role && elections.length === 0 ? targets[index].map((node) => replicas[node]) : [],
@@ -129,7 +130,7 @@ export function notesOf(page) {
   const violationOf = (/** @type {Side} */ side) =>
     side.violation && !isDrawn(side)
       ? [
-          `${page.t("compare.say.violated", { invariant: nameOf(page, side, side.violation[0]) })} (${ms(side.violation[1])})`,
+          `${page.t("compare.say.violated", { invariant: nameOf(page, side, side.violation[0]) })} (${ms(clockMs(page.figure, side.violation[1]))})`,
         ]
       : [];
   const readsOf = (/** @type {Side} */ { readsUnlike: product }) =>
@@ -155,7 +156,7 @@ export function notesOf(page) {
     note(page.t("compare.note.throughout"), cluster.match(/^(link|start-clock|network .*%).*/gm) ?? []),
     note(
       page.t("compare.note.steps", { count: steps.length }),
-      steps.map(([time, step]) => `${step} (${ms(time)})`),
+      steps.map(([time, step]) => `${step} (${ms(clockMs(page.figure, time))})`),
     ),
     ...panels.map(({ skipped }, index) =>
       note(page.t("compare.note.skipped", { name: names[index] }), [...new Set(skipped)]),
