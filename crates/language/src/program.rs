@@ -131,6 +131,8 @@ pub struct NodeField {
     pub name: Arc<str>,
     /// True if it survives a crash.
     pub is_durable: bool,
+    /// The line that declares it.
+    pub line: u32,
 }
 
 /// A kind of message.

@@ -68,7 +68,7 @@ export type Tick = { at: number, lane: number | null, isFault: boolean, isReleva
  */
 export type WhyCode = {
 /**
- * The handler's name.
+ * The handler's name, or `memory` if the main line declares a field that a crash erased.
  */
 function: string,
 /**

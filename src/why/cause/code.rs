@@ -6,6 +6,7 @@ use language::trace::{Line, Trace, Variable};
 use serde::Serialize;
 
 use crate::model::action::Action;
+use crate::model::ids::NodeId;
 use crate::timeline::{BranchId, Timeline};
 use crate::world::World;
 use crate::world::tracing::Tracing;
@@ -19,7 +20,7 @@ const LINE_CHARS_MAX: usize = 160;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "WhyCode"))]
 pub struct Code {
-    /// The handler's name.
+    /// The handler's name, or `memory` if the main line declares a field that a crash erased.
     pub function: String,
     /// The number of the main line: the one that failed, lacked a rule, or had the main effect.
     pub line: u32,
@@ -27,6 +28,13 @@ pub struct Code {
     pub lines: Vec<(u32, String)>,
     /// The arguments, fields and clock readings of the handler, as names with their values.
     pub values: Vec<(String, String)>,
+}
+
+/// A field in `memory(…)` whose value differs between two states of a node.
+pub(super) struct ChangedField {
+    pub name: String,
+    /// The number and the text of the line that declares it.
+    pub declaration: (u32, String),
 }
 
 /// The observable behaviour of a step, for comparison with the same event in another run.
@@ -73,6 +81,9 @@ pub(super) trait CodeReader {
 
     /// The excerpt of source code that `action` executes in the state `before`; `None` if it executes none.
     fn code(&self, before: &World, action: &Action) -> Option<Code>;
+
+    /// The fields that `node` keeps only in memory, and whose values differ between the two states.
+    fn changed_memory(&self, node: NodeId, before: &World, after: &World) -> Vec<ChangedField>;
 }
 
 type Constructor = fn(&World) -> Option<Box<dyn CodeReader>>;
@@ -116,14 +127,7 @@ impl CodeReader for Tracing {
     fn code(&self, before: &World, action: &Action) -> Option<Code> {
         let (trace, inputs) = traced(self, before, std::slice::from_ref(action))?;
         let source = before.config().source()?.source();
-        let text = |line: &Line| {
-            let parts = source.lines().take(line.end_line as usize).skip(line.line as usize - 1);
-            let text = Vec::from_iter(parts.map(str::trim)).join(" ");
-            match text.char_indices().nth(LINE_CHARS_MAX) {
-                Some((end, _)) => format!("{}…", &text[..end]),
-                None => text,
-            }
-        };
+        let text = |line: &Line| excerpt(source, line.line, line.end_line);
         let main = main_line(&trace.lines, &text)?;
         let mut quoted = vec![&trace.lines[main]];
         for guard in trace.lines[..main].iter().rev().filter(|it| it.kind == "branch") {
@@ -141,6 +145,27 @@ impl CodeReader for Tracing {
             lines: quoted.into_iter().map(|line| (line.line, text(line))).collect(),
             values: inputs.into_iter().map(|(name, value)| (name.to_string(), value)).collect(),
         })
+    }
+
+    fn changed_memory(&self, node: NodeId, before: &World, after: &World) -> Vec<ChangedField> {
+        let [old, new] = [before, after].map(|it| it.source_fields(node).unwrap_or_default());
+        let source = before.config().source().map_or("", |it| it.source());
+        let fields = self.program().fields.iter().zip(old.iter().zip(&new));
+        let changed = fields.filter(|(field, (old, new))| !field.is_durable && old != new);
+        Vec::from_iter(changed.map(|(field, _)| ChangedField {
+            name: field.name.to_string(),
+            declaration: (field.line, excerpt(source, field.line, field.line)),
+        }))
+    }
+}
+
+/// The source lines from `first` to `last` as one line of limited length.
+fn excerpt(source: &str, first: u32, last: u32) -> String {
+    let parts = source.lines().take(last as usize).skip(first as usize - 1);
+    let text = Vec::from_iter(parts.map(str::trim)).join(" ");
+    match text.char_indices().nth(LINE_CHARS_MAX) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text,
     }
 }
 

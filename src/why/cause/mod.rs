@@ -13,6 +13,7 @@
 
 mod blame;
 pub mod code;
+mod erasure;
 mod race;
 mod state_graph;
 #[cfg(test)]
@@ -29,6 +30,7 @@ use crate::timeline::BranchId;
 use blame::{Blame, Window};
 pub use code::Code;
 use code::CodeReader;
+use erasure::Erasure;
 use race::Race;
 use turning_point::Evidence;
 pub(super) use turning_point::TurningPoint;
@@ -53,6 +55,9 @@ pub struct Cause {
     pub is_exact: bool,
     /// Sentences for the user about the occasion, the race, and how certain the result is.
     pub notes: Vec<Phrase>,
+    /// The clause for the headline if `code` is the declaration of a field that a crash erased.
+    #[serde(skip)]
+    erasure: Option<Phrase>,
 }
 
 impl Cause {
@@ -71,6 +76,7 @@ impl Cause {
         let evidence = point.oracle.evidence();
         let blame = Window::new(run, reader.as_deref(), point.step).blame(point);
         let mut cause = Cause::new(run, reader.as_deref(), blame);
+        reader.iter().for_each(|reader| cause.add_erasure(run, &**reader));
         let from = point.fault.unwrap_or(point.step);
         cause.unavoidable_from = (from < futures.length).then_some(from as u32);
         cause.is_exact = matches!(evidence, Evidence::Exact(_));
@@ -85,6 +91,20 @@ impl Cause {
             .notes
             .extend((futures.length > 0).then(|| certainty(cause.unavoidable_from, evidence)));
         cause
+    }
+
+    /// Blames the declaration of a field that a crash erased, if the blamed step only sets or misses that
+    /// field. Otherwise it names the field in a note.
+    fn add_erasure(&mut self, run: &Run, reader: &dyn CodeReader) {
+        let Some(step) = self.step.map(u64::from) else { return };
+        let Some(erasure) = Erasure::find(run, reader, step) else { return };
+        match self.code.take_if(|code| erasure.excuses(run, reader, step, code)) {
+            Some(code) => {
+                self.code = Some(erasure.declaration(code));
+                self.erasure = Some(erasure.clause());
+            }
+            None => self.notes.extend(erasure.note()),
+        }
     }
 
     fn new(run: &Run, reader: Option<&dyn CodeReader>, blame: Blame) -> Self {
@@ -139,9 +159,10 @@ impl Cause {
     /// blamed.
     pub(super) fn headline(&self, run: &Run, violation: impl Say) -> Option<Phrase> {
         let step = self.step?;
-        let text = sentence_of(&run.timeline, BranchId(0), step.into())?;
-        let location = self.location()?;
-        Some(match self.is_exact && self.unavoidable_from == Some(step) {
+        let event = || sentence_of(&run.timeline, BranchId(0), step.into());
+        let (text, location) = (self.erasure.clone().or_else(event)?, self.location()?);
+        let is_certain = self.is_exact && self.unavoidable_from == Some(step);
+        Some(match is_certain && self.erasure.is_none() {
             true => phrase!(
                 "The violation becomes unavoidable at {0}: {1}. {2}",
                 location,

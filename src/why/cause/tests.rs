@@ -180,17 +180,64 @@ def always_once(everyone): return everyone[1].total <= 7\n",
 }
 
 #[test]
-fn a_field_that_a_crash_loses_leads_to_the_step_that_set_it() {
+fn a_field_that_a_crash_loses_leads_to_the_step_that_set_it_and_to_its_declaration() {
     let (analysis, cause) = explained(
         "cluster(nodes=1)\nbudget(crashes=1)\nmemory(taken=False)\ndisk(grants=0)
 def action_grant():\n  if not my.taken:\n    my.taken = True\n    my.grants += 1\n  assert my.grants < 2\n",
     );
-    assert_eq!((cause.step, line(&cause).0), (Some(1), "action_grant"));
+    assert_eq!((cause.step, line(&cause).0), (Some(1), "memory"));
     assert!(occasion(&analysis, &cause).starts_with("n1 crashes"));
     assert!(
         cause.notes.iter().any(|it| it.as_str().starts_with("Had step 2 come before step 1, ")),
         "{cause:?}"
     );
+}
+
+/// A server that charges each key once, and keeps the keys that it has seen only in memory.
+const KEYS: &str = "cluster(nodes=2, may_crash=[1])\nbudget(timers=1, crashes=1)
+memory(requests=0,\n       keys=set())\ndisk(charged=0)
+def on_start():\n  if me == 0: timeout_retry()
+def timeout_retry():\n  send(1, Pay(key=1))\n  set_timer('retry', 100)
+def on_Pay(sender, key):\n  my.requests += 1\n  if key not in my.keys:\n    my.keys.add(key)
+    my.charged += 1
+def always_once(everyone): return everyone[1].charged <= 1\n";
+
+#[test]
+fn a_handler_that_misses_an_erased_field_is_not_blamed() {
+    let source = KEYS.replace("  my.requests += 1\n", "");
+    let (analysis, cause) = explained(&source);
+    assert_eq!(line(&cause), ("memory", "keys=set())"));
+    assert_eq!(
+        given(&analysis).summary,
+        "The main suspect is step 5, line 4: n2 keeps “keys” only in memory, so the crash at step 3 \
+         erases it. This violates “once”."
+    );
+}
+
+#[test]
+fn of_several_erased_fields_the_one_that_decides_a_condition_is_named() {
+    assert_eq!(line(&explained(KEYS).1), ("memory", "keys=set())"));
+}
+
+#[test]
+fn a_field_whose_loss_is_the_violation_is_named() {
+    let (_, cause) = explained(
+        "cluster(nodes=1)\nbudget(crashes=1)\nmemory(keys=set())\nghost(stored=False)
+def action_store():\n  my.keys.add(1)\n  ghost.stored = True
+def always_kept(everyone): return not ghost.stored or 1 in everyone[0].keys\n",
+    );
+    assert_eq!(line(&cause), ("memory", "memory(keys=set())"));
+}
+
+#[test]
+fn an_erased_field_that_changes_no_decision_is_not_blamed() {
+    let (_, cause) = explained(
+        "cluster(nodes=1)\nbudget(crashes=1)\nmemory(calls=0)\ndisk(starts=0, done=False)
+def on_start(): my.starts += 1
+def action_work():\n  my.calls = min(my.calls + 1, 1)\n  assert not my.done or my.starts < 2
+  my.done = True\n",
+    );
+    assert!(line(&cause).0 != "memory" && !format!("{cause:?}").contains("erases"), "{cause:?}");
 }
 
 #[test]

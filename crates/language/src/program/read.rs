@@ -169,7 +169,8 @@ impl Program {
         self.about.clone_from(&reading.about);
         self.designs.clone_from(&reading.designs);
         for (place, (name, _)) in reading.fields.iter().enumerate() {
-            self.fields.push(NodeField { name: text(name), is_durable: place < reading.durable });
+            let (is_durable, line) = (place < reading.durable, name.spot.line);
+            self.fields.push(NodeField { name: text(name), is_durable, line });
         }
         self.constants = reading.constants.iter().map(|it| (text(&it.0), Value::None)).collect();
         self.settings =
