@@ -346,7 +346,7 @@ test("an analysis stops and continues, in Chinese on a phone", async () => {
   await page.close();
 });
 
-test("a step without an escape says so", async () => {
+test("a run without an escape offers none, and a click on a step says so", async () => {
   const { page, calm } = await visit("");
   const source = `memory(on=False)
 def action_set():
@@ -358,6 +358,7 @@ def always_off(everyone):
   await seekEnd(page);
   await press(page.locator("#card"), "Why did it break?");
   await reaches(page, "done");
+  assert.doesNotMatch(await page.locator("#why").innerText(), /escape/);
   await page.locator(".why-plot").press("Enter");
   await page.getByText(/^No escape was found at step/).waitFor();
   assert.equal((await cursor(page)).branches, 1);
@@ -365,10 +366,11 @@ def always_off(everyone):
   await page.close();
 });
 
-test("an address that asks why a correct run broke gets an error", async () => {
+test("an address that asks why a correct run broke shows that run, and says that nothing broke", async () => {
   const { page, calm } = await visit("?scenario=raft/who-leads&why");
-  await reaches(page, "failed");
-  assert.match(await page.locator("#why [role=status]").textContent(), /^The analysis failed: .*violat/);
+  await page.getByText("No violation was found in this run").waitFor();
+  assert.equal(await page.locator("#why").count(), 0);
+  await page.waitForURL(({ searchParams }) => searchParams.has("scenario") && !searchParams.has("why"));
   calm();
   await page.close();
 });

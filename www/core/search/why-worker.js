@@ -6,7 +6,7 @@ import { RequestWorker } from "./request-worker.js";
 /** @import { Phrase } from "../../i18n/phrase.js" */
 /** @import { WhyEscape, WhyReport } from "../../../crates/web/types/types.js" */
 /**
- * @typedef {{failure: Conclusion | null, start: WhyReport, advance: WhyReport, scenario: string,
+ * @typedef {{failure: Conclusion | null, violated: string | null, start: WhyReport, advance: WhyReport, scenario: string,
  *   explain: [report: WhyReport, isDone: boolean], escape: WhyEscape | null,
  *   picture: [svg: string, untranslated: Phrase[]],
  *   diagram: [diagram: import("../../../crates/web/types/why.js").WhyDiagram, untranslated: Phrase[]]}} Answers

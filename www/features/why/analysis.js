@@ -12,7 +12,7 @@ const SLICE_WORK = 1_000_000;
 export class Analysis {
   /** @type {import("../../../crates/web/types/types.js").WhyReport | null} */
   report = null;
-  /** @type {"running" | "stopped" | "done" | "failed"} */
+  /** @type {"running" | "stopped" | "done" | "failed" | "healthy"} a `healthy` run has no violation to explain */
   state = "running";
   /** Why it has failed. @type {unknown} */
   error = null;
@@ -25,14 +25,28 @@ export class Analysis {
   #waiting = [];
   /** The phrases that pictures have used, by their English. @type {Map<string, Phrase>} */
   #phrases = new Map();
+  /** By run and step. @type {Map<string, Promise<import("../../../crates/web/types/types.js").WhyEscape | null>>} */
+  #escapes = new Map();
 
   /** @param {string} text the run @param {string} property empty for the first violation @param {() => void} onChange */
   constructor(text, property, onChange) {
     this.onChange = onChange;
-    this.#worker.ask("start", { property }, text).then((report) => {
-      this.report = report;
-      return this.#advance();
-    }, this.fail);
+    void this.#start(text, property);
+  }
+
+  /** @param {string} text @param {string} property */
+  async #start(text, property) {
+    try {
+      this.report = await this.#worker.ask("start", { property }, text);
+    } catch (error) {
+      // A worker answers nothing after a failed request.
+      this.#worker.end();
+      this.#worker = new WhyWorker();
+      if ((await this.#worker.ask("violated", {}, text).catch(() => "")) !== null) return this.fail(error);
+      this.state = "healthy";
+      return this.#changed();
+    }
+    return this.#advance();
   }
 
   fail = (/** @type {unknown} */ error) => {
@@ -72,7 +86,7 @@ export class Analysis {
 
   /** Stops or continues an unfinished analysis. @param {boolean} isRunning */
   setRunning(isRunning) {
-    if (this.state === "failed") return;
+    if (this.state === "failed" || this.state === "healthy") return;
     if (this.#isComplete) this.state = "done";
     else this.state = isRunning ? "running" : "stopped";
     void this.#advance();
@@ -116,7 +130,10 @@ export class Analysis {
 
   /** @param {number} run @param {number} step */
   escape(run, step) {
-    return this.#worker.ask("escape", { run, step });
+    const key = `${run} ${step}`;
+    const escape = this.#escapes.get(key) ?? this.#worker.ask("escape", { run, step });
+    this.#escapes.set(key, escape);
+    return escape;
   }
 
   end() {

@@ -62,7 +62,7 @@ export function outcomeView(view) {
       <p class="why-reason"><b>${app.t("why.after", { step: steps })}</b>${reason}</p>
       ${remedy && html`<p class="why-remedy">${remedy.outcome}</p>`}
       ${notes.map((note) => html`<p class="why-note">${note}</p>`)}
-      ${steps > 0 && button(app.t("why.escape"), () => view.playEscape(escapeStep), { name: "escape" })}
+      ${view.hasEscape && button(app.t("why.escape"), () => view.playEscape(escapeStep), { name: "escape" })}
       ${details(app.t("why.method"), method)}
     </div>`;
 }

@@ -34,12 +34,12 @@ export function toolbar(view) {
 }
 
 /** @param {WhyView} view */
-function status({ app, analysis: { state, report, error, isExplained }, notice, diagram }) {
+function status({ app, analysis: { state, report, error, isExplained }, notice, hasEscape }) {
   if (state === "failed")
     return app.t("why.failed", { why: isLost(error) ? whyOf(app, error) : analysisText(app, phraseOf(error)) });
   if (notice) return app.t(notice.key, { step: notice.step });
   if (state === "stopped") return app.t("why.stopped");
-  if (state === "done") return diagram?.steps === 0 ? "" : app.t("why.phase.done");
+  if (state === "done") return hasEscape ? app.t("why.phase.done") : "";
   if (report?.runs.length && !isExplained) return app.t("why.phase.explaining");
   return app.t(`why.phase.${report?.phase ?? "starting"}`, {
     count: report?.shortest.toLocaleString(app.language) ?? 0,

@@ -66,6 +66,8 @@ export class WhyView {
    * @type {{run: number, step: number | null, branch: number, from: number, length: number, summary: import("../../i18n/phrase.js").Phrase}[]}
    */
   #escapes = [];
+  /** Whether the closest escape of a run exists, by the run's index. @type {Map<number, boolean>} */
+  #hasEscape = new Map();
   /** This view's headline, and the one that it covers. @type {{own: Headline | null, covered: Headline | null}} */
   #headlines = { own: null, covered: null };
   /** Pictures are requested one at a time, and again if anything has changed meanwhile. */
@@ -111,6 +113,11 @@ export class WhyView {
     const { playground } = this.app.run;
     const marked = this.#isOnBranch && playground.sentence(this.diagram?.decisiveStep ?? 0)?.marked;
     return marked ? withNames(playground, marked) : "";
+  }
+
+  /** True once an escape from the open run has been found. None is offered before. */
+  get hasEscape() {
+    return this.#hasEscape.get(this.runIndex) === true;
   }
 
   get original() {
@@ -336,6 +343,10 @@ export class WhyView {
   #update() {
     const { app, analysis } = this;
     if (this.#host.hidden || this.#isSelecting) return;
+    if (analysis.state === "healthy") {
+      this.end();
+      return app.toast(app.t("why.healthy"));
+    }
     if (this.run && !this.#hasSelected) {
       this.#hasSelected = true;
       // Opening another run would end a lesson.
@@ -355,7 +366,7 @@ export class WhyView {
 
   async #draw() {
     const { app, analysis } = this;
-    const { state } = analysis;
+    const { state, isExplained } = analysis;
     if (this.run && state !== "failed") {
       this.#isOutdated = this.#isDrawing;
       if (this.#isDrawing) return;
@@ -369,6 +380,11 @@ export class WhyView {
       const isWide = getComputedStyle(this.#frame).overflowY === "auto";
       const height = isWide ? this.#frame.clientHeight : NARROW_HEIGHT[target.chart ? "chart" : "lanes"];
       this.#plot.show(whyLayout(diagram, { width, height, hasChart: target.chart }, canvasText(app.language)));
+      if (isExplained && diagram.steps > 0 && !this.#hasEscape.has(target.run)) {
+        this.#hasEscape.set(target.run, (await analysis.escape(target.run, diagram.escapeStep)) !== null);
+        if (this.isEnded) return;
+        this.#render();
+      }
       this.#isDrawing = false;
       if (this.#isOutdated) this.#updateSoon();
     }
