@@ -21,6 +21,8 @@ pub(super) struct Cell {
     /// The options of the search, one per line, in the text format of a [`Request`].
     pub request: String,
     pub budget: Budget,
+    /// The faults that the cell's circumstance adds to the budget.
+    pub own_faults: Budget,
     /// True if search options such as `allow` or `silent` restrict which events may happen.
     pub is_narrowed: bool,
     /// True if a progress property is checked by following a single schedule from each state, rather than
@@ -109,6 +111,7 @@ impl Table {
             circumstance,
             request: lines,
             budget: *budget,
+            own_faults: faults_of(headings[2], *budget),
             is_narrowed: !acts.is_empty()
                 || *silent_timers != 0
                 || *asks_leaders
@@ -165,13 +168,8 @@ impl Table {
     }
 
     fn names_a_fault(&self) -> bool {
-        let headings = self.designs.iter().chain(&self.circumstances).chain([&self.shared]);
-        headings.flat_map(|it| &it.parts).any(|part| match part.split() {
-            ("budget", _) => added_budget(part)
-                .is_ok_and(|budget| !budget.retained(BudgetedEvent::is_fault).is_empty()),
-            ("allow", event) => kind_of_offer(event).is_fault(),
-            _ => false,
-        })
+        let mut headings = self.designs.iter().chain(&self.circumstances).chain([&self.shared]);
+        headings.any(|it| !faults_of(it, Budget::default()).is_empty())
     }
 
     /// Checks that each `fails` line names a property that exists in at least one cell.
@@ -190,6 +188,23 @@ impl Table {
             None => Ok(()),
         }
     }
+}
+
+/// The faults that the lines of a row or column add. `total` is the budget of one of its cells, which says
+/// how often a fault may happen that only an `allow` line names.
+fn faults_of(heading: &Heading, total: Budget) -> Budget {
+    let lines = |keyword| heading.parts.iter().filter(move |part| part.split().0 == keyword);
+    let count = |kind| {
+        let budgets = lines("budget").filter_map(|part| added_budget(part).ok());
+        match budgets.map(|it| it.of(kind)).fold(0, u8::saturating_add) {
+            0 if lines("allow").any(|part| kind_of_offer(part.split().1) == kind) => {
+                total.of(kind).max(1)
+            }
+            sum => sum,
+        }
+    };
+    let faults = BudgetedEvent::all().filter(|kind| kind.is_fault());
+    faults.fold(Budget::default(), |all, kind| all.with(kind, count(kind)))
 }
 
 /// The ids of a protocol's invariants and `eventually_` functions.

@@ -8,6 +8,8 @@ use super::declaration::{Table, TableError};
 use crate::explore::{
     self, Counterexample, Exploration, ExplorationView, FoundRun, Progress, SearchFacts,
 };
+use crate::model::action::{Action, ActionKind};
+use crate::model::budget::{Budget, BudgetedEvent};
 use crate::model::caveat::UNTESTED_RULES;
 use crate::scenario::{Language, Scenario};
 use crate::timeline::{BranchId, Timeline};
@@ -22,11 +24,41 @@ pub struct Verdict {
     pub property: Option<String>,
     /// If the cell holds, but that guarantees less than usual, a sentence on what it does guarantee.
     pub(super) narrower_scope: Option<&'static str>,
-    /// The shortest run to the violation, and the scenario that it continues.
-    pub(super) run: Option<(FoundRun, Scenario)>,
+    pub(super) run: Option<FailingRun>,
     /// Set if the cell's switched-off rules never made a difference in its search. The first conclusion
     /// counts that as a gap in the evidence, and the second ignores it.
     untested_rules: Option<[Conclusion; 2]>,
+}
+
+/// The shortest run to a cell's violation.
+#[derive(Clone)]
+pub(super) struct FailingRun {
+    /// The whole run, including the steps before the search. It opens where the search began.
+    scenario: Scenario,
+    pub steps: u64,
+    /// The events of the whole run, and those of them that the search added.
+    pub events: Budget,
+    pub searched_events: Budget,
+}
+
+impl FailingRun {
+    fn of(start: &Scenario, found: &FoundRun) -> Result<Self, Phrase> {
+        let Counterexample { mut scenario, .. } = explore::counterexample_of(start, found)?;
+        scenario.open_at += opened(start)?.length(BranchId(0));
+        let timeline = opened(&scenario)?;
+        let steps = timeline.length(BranchId(0));
+        let events = events_in(&timeline.actions(BranchId(0), steps));
+        Ok(FailingRun { scenario, steps, events, searched_events: events_in(&found.actions) })
+    }
+}
+
+fn events_in(actions: &[Action]) -> Budget {
+    let kinds = actions.iter().filter_map(|action| match &action.kind {
+        ActionKind::Drop(_) => Some(BudgetedEvent::Drop),
+        ActionKind::Duplicate(_) => Some(BudgetedEvent::Duplicate),
+        kind => explore::budgeted_event_of(kind),
+    });
+    kinds.fold(Budget::default(), |all, kind| all.with(kind, all.of(kind).saturating_add(1)))
 }
 
 pub struct TableSearch {
@@ -125,7 +157,7 @@ impl TableSearch {
     }
 
     #[cfg(not(target_arch = "wasm32"))]
-    pub fn budget(&self, index: usize) -> explore::Budget {
+    pub fn budget(&self, index: usize) -> Budget {
         self.cells[index].0.budget
     }
 
@@ -152,15 +184,14 @@ impl TableSearch {
     /// The counterexample of a cell as a scenario that also declares the table; `None` unless the cell is
     /// violated.
     pub fn run(&self, index: usize) -> Result<Option<Scenario>, Phrase> {
-        let Some((run, start)) = self.verdict(index).and_then(|it| it.run.as_ref()) else {
+        let Some(run) = self.verdict(index).and_then(|it| it.run.as_ref()) else {
             return Ok(None);
         };
-        let Counterexample { mut scenario, .. } = explore::counterexample_of(start, run)?;
+        let mut scenario = run.scenario.clone();
         scenario.title = Language::ALL.into_iter().zip(self.title(&self.cells[index].0)).collect();
-        scenario.open_at += opened(start)?.length(BranchId(0));
         let own = &self.table.start;
-        let is_same =
-            (own.protocol, &own.config.definition) == (start.protocol, &start.config.definition);
+        let is_same = (own.protocol, &own.config.definition)
+            == (scenario.protocol, &scenario.config.definition);
         let protocol = self.table.protocol_line().filter(|_| !is_same);
         scenario.blocks = self.table.blocks.for_cell(own, protocol.as_deref());
         Ok(Some(scenario))
@@ -235,8 +266,9 @@ impl Verdict {
         let cut = cut.or(limit.map(|text| (LIMIT, text)));
         let facts = SearchFacts::of(search).cut_short(cut);
         let conclusion = facts.conclusion();
-        let run = match search.run() {
-            Ok(run) => run.map(|run| (run, search.scenario().clone())),
+        let whole = |run: Option<FoundRun>| run.map(|it| FailingRun::of(search.scenario(), &it));
+        let run = match search.run().and_then(|run| whole(run).transpose()) {
+            Ok(run) => run,
             Err(why) => {
                 return Verdict::undecided(Conclusion::inconclusive("run", why), view.distinct);
             }

@@ -1,11 +1,15 @@
 //! Tests that a table's cells agree with standalone searches, and that errors in a declaration are located.
 
+use std::collections::BTreeSet;
+
 use stdx::conclusion::Outcome::{self, Holds, Inconclusive, Violated};
 use web::session::Session;
 
+use super::cell::Cell;
 use super::{Table, TableError, TableSearch};
 use crate::explore::{self, SearchFacts};
 use crate::scenario::{link, presets, text, transcript};
+use crate::timeline::{BranchId, Timeline};
 
 const PAXOS: &str = "protocol paxos\nnodes 3\nbudget operations 1\n\
     design Promises on disk:\n\
@@ -137,6 +141,70 @@ fn a_cells_run_fails_and_has_the_same_table() {
             }
         }
     }
+}
+
+/// A counter that may not pass `most`. A restart counts, and so does a message that the scenario has sent.
+const COUNTER: &str = "protocol written\npace by-hand\naction n1 send
+design Never: set most 0\ndesign Once: set most 1
+circumstance Calm:\ncircumstance A crash: budget crashes 1\ncircumstance A loss: budget drops 1
+circumstance A crash of n2: allow crash n2\ncircumstance Both: budget crashes 1 drops 1
+program\ncluster(nodes=2)\nbudget()\nsettings(most=0)\ndisk(count=0, sent=False)
+def on_start():\n  if is_restart(): my.count += 1
+def action_send():\n  if me == 0 and not my.sent:\n    my.sent = True\n    send(1, Add())
+def on_Add(sender): my.count += 1
+def always_low(everyone): return everyone[1].count <= most\n";
+
+fn details(search: &TableSearch, cell: usize) -> String {
+    stdx::Phrase::join(search.view().cells.swap_remove(cell).details, "; ").to_string()
+}
+
+#[test]
+fn a_failing_cell_says_if_its_run_lacks_the_fault_of_its_column() {
+    let search = searched(COUNTER);
+    assert_eq!(
+        [0, 1, 2, 3, 4, 6, 8, 9].map(|cell| details(&search, cell)),
+        [
+            "2 steps",
+            "fails even without the crash; 2 steps",
+            "fails even without the loss; 2 steps",
+            "fails even without the crash; 2 steps",
+            "fails even without this column’s fault; 2 steps",
+            "4 steps",
+            "4 steps",
+            "4 steps",
+        ]
+    );
+}
+
+#[test]
+fn a_failing_cell_counts_the_steps_of_the_run_that_it_opens() {
+    let search = searched(COUNTER);
+    for cell in [0, 6] {
+        let run = Timeline::open(search.run(cell).unwrap().unwrap()).unwrap();
+        assert_eq!(details(&search, cell), format!("{} steps", run.length(BranchId(0))));
+    }
+}
+
+/// A ✓ with a fault after a ✗ without one reads as if the fault helped. It is true only if the column
+/// checks something else, and then its title must say what.
+#[test]
+fn no_built_in_design_is_cured_by_a_fault() {
+    let mut curing = BTreeSet::new();
+    for preset in presets::all().into_iter().filter(|it| it.text.contains("\ndesign ")) {
+        let TableSearch { table, cells, .. } = try_open(preset.text).unwrap();
+        for row in cells.chunks(table.circumstances.len()) {
+            let is_calm =
+                |it: &Cell| it.own_faults.is_empty() && !it.request.contains("allow timeout");
+            let cells = row.iter().map(|(cell, _)| cell);
+            let later = cells.skip_while(|it| !is_calm(it) || it.expected != Some(Violated));
+            let cured = later.filter(|it| !it.own_faults.is_empty() && it.expected == Some(Holds));
+            curing.extend(cured.map(|it| table.circumstances[it.circumstance].title.en.clone()));
+        }
+    }
+    assert_eq!(
+        Vec::from_iter(curing),
+        ["One read, and a replica crashes", "Read at the primary, with a replica down"]
+    );
 }
 
 #[test]

@@ -6,7 +6,7 @@ use stdx::{Phrase, phrase};
 
 use super::cell::Cell;
 use super::declaration::Heading;
-use super::search::{TableSearch, Verdict};
+use super::search::{FailingRun, TableSearch, Verdict};
 use crate::course::Words;
 use crate::model::budget::BudgetedEvent;
 
@@ -106,9 +106,10 @@ impl TableSearch {
 
     fn decided(&self, cell: &Cell, verdict: &Verdict) -> (&'static str, Phrase, Vec<Phrase>) {
         match (&verdict.run, verdict.conclusion.outcome()) {
-            (Some((run, _)), _) => {
+            (Some(run), _) => {
                 let text = phrase!("violates {0}", verdict.property.as_deref().unwrap_or_default());
-                ("violated", text, vec![phrase!("{0|step|steps}", run.actions.len())])
+                let length = phrase!("{0|step|steps}", run.steps);
+                ("violated", text, needless_fault(cell, run).into_iter().chain([length]).collect())
             }
             (None, Outcome::Holds) => {
                 ("holds", phrase!("holds"), self.bounds(cell, verdict.states))
@@ -158,6 +159,25 @@ impl TableSearch {
         }
         notes
     }
+}
+
+/// A remark for a failing cell whose run has none of the faults that its column adds.
+fn needless_fault(cell: &Cell, run: &FailingRun) -> Option<Phrase> {
+    let kinds = Vec::from_iter(BudgetedEvent::all().filter(|it| cell.own_faults.of(*it) > 0));
+    let is_needed = |kind: &BudgetedEvent| {
+        let in_other_columns = cell.budget.of(*kind).saturating_sub(cell.own_faults.of(*kind));
+        run.searched_events.of(*kind) > in_other_columns
+    };
+    Some(match kinds[..] {
+        _ if kinds.is_empty() || kinds.iter().any(is_needed) => return None,
+        [kind @ BudgetedEvent::Crash] if run.events.of(kind) == 0 => {
+            phrase!("fails even without the crash")
+        }
+        [kind @ BudgetedEvent::Drop] if run.events.of(kind) == 0 => {
+            phrase!("fails even without the loss")
+        }
+        _ => phrase!("fails even without this column’s fault"),
+    })
 }
 
 fn heading_view(Heading { title, about, parts, .. }: &Heading) -> HeadingView {
