@@ -32,6 +32,7 @@ impl Runs<'_> {
         let mut loss = self.loss();
         loss.details.extend(self.measures.violated.map(|id| phrase!("a run violates {0}", id)));
         let (mut availability, spared) = (self.availability(), self.fault.spared(self.plan));
+        availability.details.extend(self.unusual_writers());
         let service = spared.and(self.plan.model.service);
         availability
             .details
@@ -94,6 +95,19 @@ impl Runs<'_> {
     fn is_exception(&self, trial: &Trial) -> bool {
         let always_writes = |site: usize| self.plain.iter().all(|it| it.routes[site].is_some());
         (0..self.plan.sites.len()).any(|site| trial.routes[site].is_none() && always_writes(site))
+    }
+
+    /// A remark that names the sites that can write only after lag or a broken link, as a site can whose
+    /// leader is cut off with all the replicas that are still in sync.
+    fn unusual_writers(&self) -> Option<Phrase> {
+        let never_writes = |site: &usize| self.plain.iter().all(|it| it.routes[*site].is_none());
+        let is_unusual = |trial: &Trial| trial.writers().iter().any(never_writes);
+        let mut sites = self.plan.survivors(self.fault);
+        sites.retain(|site| {
+            never_writes(site) && self.all.iter().any(|it| it.routes[*site].is_some())
+        });
+        let when = self.after(&is_unusual)?;
+        Some(phrase!("writes go on in {0} {1}", names(self.plan, &sites), when))
     }
 
     fn availability(&self) -> Cell {
@@ -267,7 +281,11 @@ impl Runs<'_> {
             0 => self.after(&|it| self.is_exception(it)),
             _ => self.share(&stalls),
         };
-        let exception = exception.map(|when| phrase!("stalled {0}", when));
+        let is_partial = stalled == 0 && !self.all.iter().any(|it| stalls(it));
+        let exception = exception.map(|when| match is_partial {
+            true => phrase!("some sites stalled {0}", when),
+            false => phrase!("stalled {0}", when),
+        });
         let Some(times) = self.measures.recovery_ms else {
             return match stalled {
                 0 if self.waiting().is_some() => {

@@ -207,6 +207,19 @@ fn kafkas_isr_can_shrink_into_one_site_unless_its_minimum_is_larger() {
 }
 
 #[test]
+fn a_cell_names_a_site_that_goes_on_writing_although_it_is_cut_off() {
+    let table = one_seed("written kafka", &ZONES.replace("n2", "n2 n4").replace("n3", "n3 n5"));
+    let row = &table.rows[3];
+    assert_eq!((row.name.as_str(), &*answers(row)[0]), ("a is cut off", "Other sites, if in sync"));
+    assert!(times(&row.latencies)[0].is_some(), "a writes in the row's run");
+    assert_eq!(details(&row.cells[0])[2], "writes go on in a after lag or a broken link");
+    assert_eq!(
+        details(&row.cells[2]).pop().unwrap(),
+        "some sites stalled after lag or a broken link"
+    );
+}
+
+#[test]
 fn a_recovery_time_follows_the_timeout_that_it_names() {
     let election = "set election-timeout-min 3000\nset election-timeout-max 3200";
     for (protocol, settings, named) in [
