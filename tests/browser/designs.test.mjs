@@ -194,7 +194,7 @@ def always_own(everyone):
     return all(n.owner in (None, n.id) for n in everyone)
 `;
   const stuck = await checked(`protocol written\npace by-hand\nprogram\n${deadlock}`);
-  const address = await stuck.page.getByRole("link", { name: "Open a run to one" }).getAttribute("href");
+  const address = await stuck.page.getByRole("link", { name: "Open such a run" }).getAttribute("href");
   stuck.calm();
   const { pathname, search, hash } = new URL(address);
   const { page, calm } = await open(browser, server.address, search + hash, STILL);

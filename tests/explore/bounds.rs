@@ -256,6 +256,14 @@ def action_release(everyone):\n  if $: my.holds = False\ndef always_so(): return
 }
 
 #[test]
+fn an_end_at_which_the_work_is_done_gets_no_note() {
+    let source = "cluster(nodes=1)\nbudget()\nmemory(done=False)\ndef action_work(): my.done = True
+def eventually_done(nodes): return nodes[0].done";
+    let searched = search(source, "");
+    assert!(searched.conclusion.holds() && searched.dead_end.is_none());
+}
+
+#[test]
 fn a_dead_end_is_found_among_many_states() {
     let source =
         "cluster(nodes=4)\nbudget()\nmemory(n=0)\ndef action_count(): my.n = min(my.n + 1, 9)

@@ -215,7 +215,7 @@ export default {
   "report.notTried": "not tried",
   "report.handlers": "How often each handler ran",
   "report.never": "never ran",
-  "report.deadEnd": "Open a run to one",
+  "report.deadEnd": "Open such a run",
   "report.lines": "Lines never reached:",
   "report.kind.invariant": "invariant",
   "report.kind.reachability": "reachability",

@@ -112,7 +112,9 @@ impl Cycles {
         if self.inquiries.iter().any(is_widened) {
             worlds.cycle_evidence().widened = Some(Verdict::Incomplete);
         }
-        if is_complete && worlds.has_dead_end() && worlds.plan().goal.is_empty() {
+        // An `eventually_` function has judged every dead end already.
+        let is_judged = !worlds.goals().is_empty();
+        if is_complete && worlds.has_dead_end() && worlds.plan().goal.is_empty() && !is_judged {
             self.dead_end = dead_end_search(worlds, 0);
         }
         worlds.end_first_search(is_complete);

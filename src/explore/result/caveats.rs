@@ -54,8 +54,8 @@ pub fn search_caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     caveats.extend(failed_constraint(origin, evidence));
     caveats.extend(super::bounds::caveats(worlds, evidence));
     if worlds.dead_end_steps.get().is_some() {
-        let text = "Some runs reach a dead end, where nothing can happen any more. That is a deadlock, \
-                    unless the work is done there.";
+        let text = "Some runs come to an end. To check that the work is done by then, use an \
+                    `eventually_` function.";
         caveats.push(Caveat::note("dead-end", text.into()));
     }
     caveats

@@ -56,7 +56,7 @@ pub(super) fn print(Explored { value, report, transcript, caveats, conclusion, .
     caveats.retain(|caveat| caveat.inconclusive || !IN_REPORT.contains(&caveat.kind));
     report::caveats(&caveats, conclusion);
     if let Some(link) = value["deadEnd"]["link"].as_str() {
-        say!("dead end: {}", modules::replay_command(link));
+        say!("a run that ends: {}", modules::replay_command(link));
     }
     if let Some(link) = value["link"].as_str() {
         say!("replay: {}", modules::replay_command(link));
