@@ -28,7 +28,7 @@ async function show() {
   const [title, room] = /** @type {HTMLElement[]} */ ([...words.children]);
   const [caption, play] = [/** @type {HTMLElement} */ (room.firstElementChild), bar.children[0]];
   // The button only records the click; www/pages/main/takeover.js reads its state once the run has loaded.
-  play.addEventListener("click", () => (play.ariaPressed = String(play.ariaPressed !== "true")));
+  play.addEventListener("click", () => play.setAttribute("aria-pressed", String(play.matches("[aria-pressed=false]"))));
   if (!isLanding) {
     for (const part of [title, caption, picture]) part.replaceChildren();
     document.documentElement.classList.remove("elsewhere");

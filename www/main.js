@@ -5,6 +5,7 @@ import { thumbnailTable, topicList } from "./core/json-files.js";
 import { engine } from "./core/playground.js";
 import { termTable } from "./core/search-terms.js";
 import { applyLanguage, attachTranslator, fetchWords } from "./i18n/i18n.js";
+import { isSupported, supplyMissing } from "./lib/browser.js";
 import { takeDrops } from "./lib/drop.js";
 import { applyTheme, watchSystemTheme } from "./lib/theme.js";
 import { addStyles } from "./lib/workers.js";
@@ -63,6 +64,9 @@ takeDrops(app, (dropped, { dataTransfer }) => {
 });
 
 async function boot() {
+  // The poster stays, and refresh.js names the cause.
+  if (!isSupported()) return;
+  supplyMissing(document);
   createToasts(part("toasts"), app);
   const showError = createErrorDialog(part("error"), app, errorNotices(app));
   // English is the fallback if the translations cannot be fetched.

@@ -1,6 +1,10 @@
 // Reloads a page that began with an outdated or missing file. A page, its entry scripts and its first style sheet keep
-// their addresses, so a cache can combine those of different builds. This script imports nothing and fits every build,
-// because it must run when the page's own script cannot.
+// their addresses, so a cache can combine those of different builds. This script is bundled on its own and fits every
+// build, because it must run when the page's own script cannot. For that reason it also reports an unsupported browser.
+
+import { startLanguage } from "./i18n/start-language.js";
+import { isSupported } from "./lib/browser.js";
+import { showUnsupported } from "./lib/unsupported.js";
 
 const WORDS = {
   en: ["A download failed. The playground opens as soon as its files arrive. ", "Try again"],
@@ -51,9 +55,9 @@ function exchangeReloads(count) {
 }
 
 function reportFailure() {
-  const tags = [new URLSearchParams(location.search).get("lang") ?? "", ...navigator.languages];
-  const [text, again] = WORDS[tags.find((tag) => /^(en|zh)/.test(tag))?.startsWith("zh") ? "zh" : "en"];
-  const notice = Object.assign(document.createElement("p"), { role: "alert" });
+  const [text, again] = WORDS[startLanguage()];
+  const notice = document.createElement("p");
+  notice.setAttribute("role", "alert");
   const button = Object.assign(document.createElement("button"), { className: "edge", textContent: again });
   button.addEventListener("click", () => location.reload());
   notice.style.cssText = "position:fixed;inset:0 0 auto;z-index:99;margin:0;padding:16px;background:Canvas";
@@ -98,4 +102,6 @@ async function awaitFiles(page, own) {
   }
 }
 
-void refresh();
+if (isSupported()) void refresh();
+// In a frame, the element reports it.
+else if (!document.querySelector("consensus-playground")) showUnsupported(startLanguage());

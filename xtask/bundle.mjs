@@ -13,7 +13,7 @@ import { build } from "esbuild";
 import { surroundings, withHashedNames } from "./hashed-names.mjs";
 import { forBundlers } from "./npm-assets.mjs";
 import { importInParallel } from "./parallel-imports.mjs";
-import { EMBEDDED, LAZY_STYLES, glue, licensed, replacing, root, shared } from "./replace.mjs";
+import { ANY_BROWSER, EMBEDDED, LAZY_STYLES, glue, licensed, replacing, root, shared } from "./replace.mjs";
 
 const [gluePath, out, what = "page", site = ""] = process.argv.slice(2);
 const isEmbed = what === "embed";
@@ -101,13 +101,20 @@ const workers = await build({
 });
 const libraries = await build({
   ...shared,
-  entryPoints: isPage ? [...VENDOR, REFRESH, FIRST] : [],
+  entryPoints: isPage ? VENDOR : [],
+  entryNames: "[name]",
+  format: "esm",
+});
+const early = await build({
+  ...shared,
+  ...ANY_BROWSER,
+  entryPoints: isPage ? [REFRESH, FIRST] : [],
   entryNames: "[name]",
   format: "esm",
 });
 const styles = await build({ ...shared, entryPoints: ENTRIES.styles, entryNames: "[name]" });
 
-const files = new Map([scripts, workers, libraries, styles].flatMap(licensed));
+const files = new Map([scripts, workers, libraries, early, styles].flatMap(licensed));
 const { outputs } = scripts.metafile;
 // If other scripts depend on a page's entry script, its code moves into a chunk and the entry only imports that chunk,
 // so the chunk replaces it. The embed and npm bundles are exempt, because others import their entries by exported

@@ -7,7 +7,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
 import { lettersOf, packedFiles } from "./letters.mjs";
-import { LAZY_STYLES, glue, linksTo, notice, replacing, root, shared } from "./replace.mjs";
+import { ANY_BROWSER, LAZY_STYLES, glue, linksTo, notice, replacing, root, shared } from "./replace.mjs";
 
 const [out, site = ""] = process.argv.slice(2);
 const GLUE = "pkg/consensus_playground.js";
@@ -19,14 +19,15 @@ const POLICY =
 const read = (path) => readFileSync(join(root, path), "utf8");
 
 /** Bundles a script or style sheet into one text that needs no other file. */
-async function whole(entry, texts = {}) {
+async function whole(entry, texts = {}, target = {}) {
   const {
     outputFiles: [{ text }],
   } = await build({
     ...shared,
     entryPoints: [entry],
     format: "iife",
-    plugins: [replacing({ ...glue(join(root, GLUE)), ...texts })],
+    plugins: [...shared.plugins, replacing({ ...glue(join(root, GLUE)), ...texts })],
+    ...target,
   });
   return text;
 }
@@ -86,6 +87,7 @@ ${[...packedFiles()]
   .map(lettersOf)
   .map(([path, letters]) => `  <script type="text/plain" data-file="${path}">${letters}</script>`)
   .join("\n")}
+  <script>${inside(await whole("www/single-file/check.js", {}, ANY_BROWSER), "script")}</script>
   <script>${inside(script, "script")}</script>
 </body>
 </html>

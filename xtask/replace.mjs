@@ -5,8 +5,15 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join, posix, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import { olderStyles } from "./older-styles.mjs";
 
 export const root = resolve(dirname(fileURLToPath(import.meta.url)), "..");
+
+/** The oldest supported browsers, as docs/limits.md names them. */
+export const BROWSERS = { chrome: "110", safari: "16.4", ios: "16.4", firefox: "115" };
+
+/** The options for a script that shows the poster to an older browser, or tells it that it is too old. */
+export const ANY_BROWSER = { target: "es2017", supported: { "import-meta": true, "dynamic-import": true } };
 
 export const shared = {
   absWorkingDir: root,
@@ -18,7 +25,8 @@ export const shared = {
   logLevel: "warning",
   write: false,
   metafile: true,
-  target: "es2022",
+  target: ["es2022", ...Object.entries(BROWSERS).map((browser) => browser.join(""))],
+  plugins: [olderStyles],
 };
 
 /** The generated lists in pkg/ that the page fetches. */
@@ -88,7 +96,7 @@ const GLUE_REWRITES = [
   [/if \(typeof module_or_path === 'string'[^]*?\n    \}\n/, ""],
   [/if \(Object\.getPrototypeOf\(module_or_path\)[^]*?instead'\)\s*\}/, "({ module_or_path } = module_or_path);"],
   [/new URL\([^)]*import\.meta\.url\)/g, "null"],
-  // Every browser that has popovers has `encodeInto`.
+  // Every supported browser has `encodeInto`.
   [/^if \(!\('encodeInto' in[^]*?^\}/m, ""],
 ];
 

@@ -15,7 +15,7 @@ import { closePopover, standIn } from "../ui/popover.js";
 import { createToasts } from "../ui/toast.js";
 import { manualLink } from "../ui/manual.js";
 import { bandsStyles } from "./bands-styles.js";
-import { undeclaredScheme, watchHostTheme } from "./host-theme.js";
+import { schemeOf, watchHostTheme } from "./host-theme.js";
 import { fetchModule } from "./module.js";
 import { fetchCore } from "./player.js";
 import { fillBehindPoster, posterOf } from "./poster.js";
@@ -200,7 +200,7 @@ export class BandsPlayer {
   }
 
   #recolour() {
-    this.frame.style.colorScheme = this.#options.theme === "auto" ? undeclaredScheme(this.element) : "";
+    this.frame.style.colorScheme = schemeOf(this.element, this.#options.theme);
   }
 
   /** @param {string[]} sentences */

@@ -4,8 +4,10 @@
 // It may be imported where there is no document. Options are attributes, because some generators of documentation
 // remove what stands between the tags.
 
+import { has, isSupported, supplyMissing } from "../lib/browser.js";
+import { whyUnsupported } from "../lib/unsupported.js";
 import { ATTRIBUTES, HEIGHT, readAttributes } from "./attributes.js";
-import { failureNotice } from "./failure.js";
+import { failureNotice, noticeOf } from "./failure.js";
 import { keepUsedKeys } from "./keys.js";
 import { builtInPoster, posterOf } from "./poster.js";
 import { loadInTurn } from "./turns.js";
@@ -35,7 +37,7 @@ const FIRST = `:host { display: block; } :host([hidden]) { display: none; }
   border: 1px solid color-mix(in srgb, currentColor 15%, transparent); border-radius: 12px; }
 .offer { flex: 1; min-width: 0; padding: 0; overflow: hidden; border: 0; border-radius: 11px; background: none;
   color: inherit; font: 32px/1 system-ui; cursor: pointer; }
-.offer:not(.gone):has(.drawn) { position: relative; z-index: 2; }
+.offer:not(.gone)${has(".offer", ".drawn")} { position: relative; z-index: 2; }
 .drawn { display: grid; grid-template: auto minmax(0, 1fr) minmax(98px, auto) / minmax(0, 1fr);
   height: 100%; background: var(--bg);
   color: var(--ink); font: 14px/20px system-ui; text-align: left; }
@@ -47,11 +49,11 @@ const FIRST = `:host { display: block; } :host([hidden]) { display: none; }
 .failed { margin: 14px 16px; font: 14px/1.45 system-ui; overflow-wrap: anywhere; }
 .poster img { display: block; width: 100%; height: auto; max-height: ${HEIGHT.consistency}px; object-fit: scale-down; }
 .offer img { height: 100%; max-height: none; object-fit: contain; }
-@media screen { :host([loading="click"]) .offer:not(:has(.waiting)) .poster::after { content: "▶"; position: absolute; inset: calc(50% - 32px);
+@media screen { :host([loading="click"]) .offer .poster:last-child::after { content: "▶"; position: absolute; inset: calc(50% - 32px);
   border-radius: 50%; background: #000b; color: #fff; line-height: 64px; } }
-.frame:has(> .failed) { display: block; height: auto !important; overflow: hidden; }
-@media print { .frame { height: auto !important; break-inside: avoid; } .offer:not(:has(img, svg)), .waiting { display: none; }
-  .frame:not(:has(div, img, svg, p))::before { content: attr(data-unloaded); padding: 12px; } }`;
+.frame${has(".frame", "> .failed")} { display: block; height: auto !important; overflow: hidden; }
+@media print { .frame { height: auto !important; break-inside: avoid; } .offer:not(${has(".offer", "img", "svg")}), .waiting { display: none; }
+  .frame:not(${has(".frame", ":is(div, img, svg, p)")})::before { content: attr(data-unloaded); padding: 12px; } }`;
 
 /** @param {EmbedOptions} options */
 const bandsIn = ({ compare, consistency }) =>
@@ -189,7 +191,8 @@ export class ConsensusPlayground extends HTMLElementOrNone {
 
   /** @param {EmbedOptions} options */
   #makeFrame(options) {
-    const root = this.shadowRoot ?? this.attachShadow({ mode: "open" });
+    if (!this.shadowRoot) supplyMissing(this.attachShadow({ mode: "open" }));
+    const root = /** @type {ShadowRoot} */ (this.shadowRoot);
     const frame = document.createElement("div");
     frame.part.add("frame");
     frame.className = "frame";
@@ -197,8 +200,10 @@ export class ConsensusPlayground extends HTMLElementOrNone {
       options.language === "zh"
         ? "此图尚未载入。请先在页面上查看，再打印。"
         : "This figure has not been loaded. View it on the page, then print again.";
-    root.adoptedStyleSheets = [firstSheet()];
     root.replaceChildren(frame);
+    // Safari before 16.4 has no constructed style sheets, and still has to show the poster.
+    if (root.adoptedStyleSheets) root.adoptedStyleSheets = [firstSheet()];
+    else root.append(Object.assign(document.createElement("style"), { textContent: FIRST }));
     this.#frame = frame;
     this.#hasAskedForPoster = false;
     this.#size(options);
@@ -237,7 +242,7 @@ export class ConsensusPlayground extends HTMLElementOrNone {
 
   /** Indicates on the poster that the run is loading. */
   #showWaiting() {
-    const offer = this.#frame?.querySelector(".offer:has(.poster)");
+    const offer = this.#frame?.querySelector(".offer > .poster")?.parentElement;
     const { language, loading, controls } = this.#options();
     if (!offer || (loading === "click" && !this.#started)) return;
     const words = WORDS[language];
@@ -271,6 +276,7 @@ export class ConsensusPlayground extends HTMLElementOrNone {
     this.#started = true;
     const ticket = ++this.#ticket;
     const isOver = () => ticket !== this.#ticket;
+    if (!isSupported()) return this.#refuse(frame);
     void this.#offerBuiltInPoster();
     this.#showWaiting();
     try {
@@ -287,6 +293,16 @@ export class ConsensusPlayground extends HTMLElementOrNone {
       frame.replaceChildren(...posterOf(this, this.#options()), notice);
       this.dispatchEvent(new CustomEvent("consensus-error", { detail: { message } }));
     }
+  }
+
+  /** Keeps the poster, and says why this browser cannot play the run. @param {HTMLElement} frame */
+  async #refuse(frame) {
+    const options = this.#options();
+    const poster = posterOf(this, options)[0] ?? (await builtInPoster(this, options));
+    const message = whyUnsupported(options.language);
+    // The notice comes first, because an iframe cuts off what does not fit.
+    frame.replaceChildren(noticeOf(options.language, message), poster ?? "");
+    this.dispatchEvent(new CustomEvent("consensus-error", { detail: { message } }));
   }
 
   /**

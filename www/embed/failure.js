@@ -36,10 +36,16 @@ export function failureNotice(error, language, retry) {
   button.type = "button";
   button.textContent = isUpdated ? words.reload : words.again;
   button.addEventListener("click", isUpdated ? () => reload().catch(retry) : retry);
+  const notice = noticeOf(language, `${words.failed}${message} ${isForbidden ? words.policy : ""}`, button);
+  return { notice, message };
+}
+
+/** @param {"en" | "zh"} language @param {(string | Node)[]} content */
+export function noticeOf(language, ...content) {
   const notice = document.createElement("p");
   notice.className = "failed";
   notice.setAttribute("role", "alert");
   notice.lang = language === "zh" ? "zh-Hans" : "en";
-  notice.append(`${words.failed}${message} ${isForbidden ? words.policy : ""}`, button);
-  return { notice, message };
+  notice.append(...content);
+  return notice;
 }

@@ -1,5 +1,5 @@
 // The theme of the page around an embedded run, light or dark. Colours follow the color-scheme that the page
-// declares, by `light-dark()`; only canvases, and pages that are dark without declaring it, need more.
+// declares, by `light-dark()`; only canvases, older browsers and pages that are dark without declaring it need more.
 
 /** From this brightness on a background counts as light; 0 is black, 1 white. */
 const LIGHT = 0.4;
@@ -42,22 +42,41 @@ function tell() {
   });
 }
 
+export const hasLightDark = () => CSS.supports("color", "light-dark(red, red)");
+
 /**
- * Returns `dark` if an element lies on a dark background although the host page declares no dark colour scheme, and
- * otherwise an empty string.
+ * The colour scheme to set inside an element, or an empty string if its colours follow the host page by themselves.
  * @param {HTMLElement} element
- * @returns {"dark"|""}
+ * @param {import("../lib/theme.js").Theme} theme
  */
-export function undeclaredScheme(element) {
-  if (getComputedStyle(element).colorScheme !== "normal") return "";
+export function schemeOf(element, theme) {
+  if (theme !== "auto") return theme;
+  return isUndeclaredDark(element) || (!hasLightDark() && usesDarkScheme(element)) ? "dark" : "";
+}
+
+/** True on a dark background of a host page that declares no colour scheme. @param {HTMLElement} element */
+function isUndeclaredDark(element) {
+  if (getComputedStyle(element).colorScheme !== "normal") return false;
   for (let at = element.parentElement; at; at = at.parentElement) {
-    const parts =
-      getComputedStyle(at)
-        .backgroundColor.match(/[\d.]+/g)
-        ?.map(Number) ?? [];
-    const [red, green, blue, alpha = 1] = parts;
-    if (parts.length < 3 || alpha < 0.5) continue;
-    return (0.3 * red + 0.59 * green + 0.11 * blue) / 255 < LIGHT ? "dark" : "";
+    const brightness = brightnessOf(getComputedStyle(at).backgroundColor);
+    if (brightness !== null) return brightness < LIGHT;
   }
-  return "";
+  return false;
+}
+
+/** The colour `Canvas` reflects the host's styles, its `meta` element and the system. @param {HTMLElement} element */
+function usesDarkScheme(element) {
+  const probe = document.createElement("span");
+  probe.style.color = "Canvas";
+  element.shadowRoot?.append(probe);
+  const brightness = brightnessOf(getComputedStyle(probe).color);
+  probe.remove();
+  return brightness !== null && brightness < LIGHT;
+}
+
+/** @param {string} colour as it is computed @returns {number | null} null if it is mostly transparent */
+function brightnessOf(colour) {
+  const parts = colour.match(/[\d.]+/g)?.map(Number) ?? [];
+  const [red, green, blue, alpha = 1] = parts;
+  return parts.length < 3 || alpha < 0.5 ? null : (0.3 * red + 0.59 * green + 0.11 * blue) / 255;
 }

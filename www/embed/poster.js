@@ -1,7 +1,7 @@
 // The picture that an element shows until its run is drawn, and above the error if the run cannot be opened.
 
 import { fetchPoster } from "../lib/poster-file.js";
-import { undeclaredScheme } from "./host-theme.js";
+import { hasLightDark, schemeOf } from "./host-theme.js";
 
 /**
  * The picture of the attribute `poster`, or else a copy of the first image between the element's tags.
@@ -10,7 +10,7 @@ import { undeclaredScheme } from "./host-theme.js";
  * @returns {HTMLElement[]} at most one
  */
 export function posterOf(element, { poster }) {
-  const child = element.querySelector("picture:has(img), img");
+  const child = element.querySelector("picture img")?.closest("picture") ?? element.querySelector("img");
   if (!poster && !child) return [];
   const box = document.createElement("span");
   box.className = "poster";
@@ -37,8 +37,12 @@ export async function builtInPoster(element, { source, at, view, language, theme
   /** @type {(tag: string, textContent: string) => HTMLElement} */
   const text = (tag, textContent) => Object.assign(document.createElement(tag), { textContent });
   const box = Object.assign(text("span", ""), { className: "poster drawn" });
-  box.style.cssText = poster.picture.style.cssText;
-  box.style.colorScheme = theme === "auto" ? undeclaredScheme(element) : theme;
+  const scheme = schemeOf(element, theme);
+  // The player's style sheet, which has the palette, is still to come.
+  box.style.cssText = hasLightDark()
+    ? poster.colours
+    : poster.colours.replace(/light-dark\((#\w+), ?(#\w+)\)/g, scheme === "dark" ? "$2" : "$1");
+  box.style.colorScheme = scheme;
   box.append(text("b", poster.title), poster.picture, text("span", poster.caption ?? ""));
   return box;
 }
@@ -51,7 +55,8 @@ export async function builtInPoster(element, { source, at, view, language, theme
 export function fillBehindPoster(frame, parts) {
   const offer = () => frame.querySelector(".offer");
   let hadFocus = offer()?.matches(":focus");
-  for (const child of frame.querySelectorAll(":scope > :not(.offer:has(.poster))")) child.remove();
+  const kept = frame.querySelector(".offer > .poster")?.parentElement;
+  for (const child of frame.querySelectorAll(":scope > *")) if (child !== kept) child.remove();
   offer()?.classList.add("gone");
   frame.append(...parts);
   return () => {

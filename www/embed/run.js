@@ -17,7 +17,7 @@ import { manualLink, topicOf } from "../ui/manual.js";
 import { createBar } from "./bar.js";
 import { Embedded } from "./embedded.js";
 import { Growth } from "./growth.js";
-import { undeclaredScheme, watchHostTheme } from "./host-theme.js";
+import { schemeOf, watchHostTheme } from "./host-theme.js";
 import { addInteraction, onPageKey } from "./interaction.js";
 import { fetchModule } from "./module.js";
 import { fillBehindPoster, posterOf } from "./poster.js";
@@ -437,7 +437,7 @@ export class Player {
   }
 
   #recolour() {
-    this.frame.style.colorScheme = this.options.theme === "auto" ? undeclaredScheme(this.element) : "";
+    this.frame.style.colorScheme = schemeOf(this.element, this.options.theme);
     if (this.#app.run.playground) this.#app.emit("theme");
     else this.stage.surface.recolour();
   }

@@ -22,7 +22,7 @@ const WIDE_FROM = 640;
 
 /**
  * @typedef {{id: string, language: string, place: "page" | "embed", width: number, step?: number}} PosterRequest without a step, the opening one
- * @typedef {{title: string, picture?: SVGSVGElement, caption?: string}} Poster a step without a poster has only the title
+ * @typedef {{title: string, colours: string, picture?: SVGSVGElement, caption?: string}} Poster a step without a poster has only the title
  */
 
 /** @type {(id: string, language: string, size: string) => string} */
@@ -45,8 +45,6 @@ export async function fetchPoster({ id, language, place, width, step }) {
   const file = download.responseXML?.documentElement;
   const picture = file?.querySelector(step === undefined ? "[data-step]" : `[data-step="${step}"]`);
   const { title, colours = "" } = file?.dataset ?? {};
-  if (!title || !(picture instanceof SVGSVGElement)) return title ? { title } : null;
-  // A Content-Security-Policy may block the attribute `style`, but not this property.
-  picture.style.cssText = colours;
-  return { title, picture, caption: picture.dataset.caption };
+  if (!title || !(picture instanceof SVGSVGElement)) return title ? { title, colours } : null;
+  return { title, colours, picture, caption: picture.dataset.caption };
 }

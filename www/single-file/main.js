@@ -1,6 +1,8 @@
 // The entry script of the single-file build. The site's pages are templates in the one HTML file, and the URL parameter
 // `view` selects one. Links between the pages name files that do not exist here, so they are redirected.
 
+import { isSupported } from "../lib/browser.js";
+
 const VIEW = "view";
 /** The main page has no name in the address. */
 const MAIN = { name: null, file: "./", template: "page", load: () => import("../main.js") };
@@ -29,7 +31,7 @@ for (const name of /** @type {const} */ (["pushState", "replaceState"])) {
   history[name] = (state, unused, address) =>
     change(state, unused, address == null ? address : inView(address, shown.name));
 }
-void shown.load();
+if (isSupported()) void shown.load();
 
 /** @param {string} id of a template */
 function show(id) {

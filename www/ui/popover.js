@@ -144,7 +144,12 @@ export function openPanel(anchor, { title, className = "", onclose }, content) {
   panel.addEventListener("keydown", stopShortcuts);
   panel.addEventListener("click", submits);
   ground.append(panel);
-  panel.showPopover();
+  // In an embed, the panel stands beside the frame that has the colour scheme.
+  panel.style.colorScheme =
+    /** @type {HTMLElement | null} */ (ground.querySelector("[part~=frame]"))?.style.colorScheme ?? "";
+  // Without a top layer, only a fixed element escapes the ancestors that clip it.
+  if (panel.showPopover) panel.showPopover();
+  else Object.assign(panel.style, { position: "fixed", zIndex: "2147483647" });
   // Positions are in viewport pixels. The top layer escapes an ancestor's transform, but not its `zoom`.
   panel.style.zoom = String(1 / (panel.currentCSSZoom ?? 1));
   const isButton = opener instanceof HTMLElement && opener.matches("button:not([data-endpoint])");
@@ -247,6 +252,11 @@ function standBeside(panel, anchor) {
   // A popover follows its anchor when that scrolls.
   if (getComputedStyle(panel).position === "absolute")
     panel.style.translate = `${window.scrollX}px ${window.scrollY}px`;
+  else if (!panel.showPopover && ground !== document.body) {
+    // Outside the top layer, a transformed ancestor in the host page is the origin of a fixed element.
+    const { x, y } = panel.getBoundingClientRect();
+    panel.style.translate = `${parseFloat(panel.style.left) - x}px ${parseFloat(panel.style.top) - y}px`;
+  }
 }
 
 /**

@@ -13,7 +13,15 @@ const WORD = /\p{Script=Han}+|(?:(?!\p{Script=Han})[\p{L}\p{N}])+/gu;
 /** The apostrophe is often mistyped or left out. */
 const NEGATION = /\w+n['’"`´]t\b|\b(?:is|are|was|do|does|did|ca|wo|could|should|would)nt\b/g;
 const SYNONYM = new RegExp([...SYNONYMS.keys()].toSorted((one, other) => other.length - one.length).join("|"), "g");
-const segmenter = new Intl.Segmenter("zh", { granularity: "word" });
+const segmenter = Intl.Segmenter && new Intl.Segmenter("zh", { granularity: "word" });
+/** Firefox has no segmenter before version 125. A single character may be part of a term, so most of those stay. */
+const SURE_STOP_WORD = new RegExp(
+  [...STOP_WORDS]
+    .filter((word) => HAN.test(word) && (word.length > 1 || "的了吗呢吧啊呀是和与或我你".includes(word)))
+    .toSorted((one, other) => other.length - one.length)
+    .join("|"),
+  "g",
+);
 
 /** @param {string} word in lower case */
 const stemOf = (word) => stemmer(VARIANTS.get(word) ?? word);
@@ -43,8 +51,10 @@ const isStopWord = (word) => STOP_WORDS.has(word) || word.split("").every((chara
  * @returns {Token[]}
  */
 function chineseTokens(text) {
-  const spaced = [...segmenter.segment(text)].map(({ segment }) => (isStopWord(segment) ? " " : segment));
-  return (spaced.join("").match(/\S{2,}|锁/g) ?? []).map((stretch) => ({
+  const spaced = segmenter
+    ? [...segmenter.segment(text)].map(({ segment }) => (isStopWord(segment) ? " " : segment)).join("")
+    : text.replaceAll(SURE_STOP_WORD, " ");
+  return (spaced.match(/\S{2,}|锁/g) ?? []).map((stretch) => ({
     text: stretch,
     terms: Array.from({ length: Math.max(1, stretch.length - 1) }, (_, at) => stretch.slice(at, at + 2)),
     isChinese: true,

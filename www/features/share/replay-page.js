@@ -18,17 +18,10 @@ const asData = (value) =>
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
   );
 
-/**
- * Returns the CSS for the colours of both themes, so that the reader's theme can choose between them.
- * @param {import("../../lib/theme.js").Colours} light
- * @param {import("../../lib/theme.js").Colours} dark
- */
-const palette = (light, dark) =>
-  Object.keys(light)
-    .map((name) => {
-      const key = /** @type {keyof import("../../lib/theme.js").Colours} */ (name);
-      return `--${name}:light-dark(${light[key]},${dark[key]})`;
-    })
+/** @param {import("../../lib/theme.js").Colours} colours */
+const palette = (colours) =>
+  Object.entries(colours)
+    .map(([name, colour]) => `--${name}:${colour}`)
     .join(";");
 
 const STYLES = `body{margin:0 auto;max-width:980px;padding:16px;background:var(--bg);color:var(--ink);font:15px/1.5 ${FONT_FAMILY}}
@@ -72,7 +65,8 @@ export function replayPage(replay, { title, protocol, language, link, colours, t
 <meta name="color-scheme" content="light dark">
 <title>${escapeText(title)} · ${escapeText(protocol)}</title>
 <link rel="icon" href="data:,">
-<style>:root{color-scheme:light dark;${palette(colours.light, colours.dark)}}
+<style>:root{color-scheme:light dark;${palette(colours.light)}}
+@media screen and (prefers-color-scheme:dark){:root{${palette(colours.dark)}}}
 ${STYLES}</style>
 </head>
 <body>

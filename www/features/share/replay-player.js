@@ -49,7 +49,7 @@ export function replayView({ keyframes, steps }, labels, markupOf) {
     shownStep = keyframes[keyframe][1];
     const step = steps[shownStep];
     slider.value = String(shownStep);
-    slider.ariaValueText = `${step.position}: ${step.caption}`;
+    slider.setAttribute("aria-valuetext", `${step.position}: ${step.caption}`);
     position.textContent = step.position;
     if (caption.textContent !== step.caption) caption.textContent = step.caption;
     caption.className = step.violated ? "bad" : "";

@@ -1,11 +1,14 @@
 // The script of an answer's page. It applies the reader's theme, and reacts to clicks on figures and on the ✗ of a
 // table. The page is complete without it.
 
+import { isSupported, supplyMissing } from "../../lib/browser.js";
 import { h } from "../../lib/dom.js";
 import { applyTheme, startTheme } from "../../lib/theme.js";
+import { whyUnsupported } from "../../lib/unsupported.js";
 import { play, showStill } from "./live-figure.js";
 
 applyTheme(startTheme());
+if (isSupported()) supplyMissing(document);
 
 /** Only the latest click on a ✗ counts, whichever run arrives first. @type {HTMLElement | null} */
 let wantedCell = null;
@@ -16,9 +19,9 @@ document.addEventListener("click", (event) => {
   event.preventDefault();
   const card = /** @type {HTMLElement} */ (target.closest("figure, .table"));
   card.querySelector(".failed")?.remove();
-  (target.dataset.run ? playCell(target) : play(card, card.dataset)).catch(() =>
-    card.prepend(h("p", { class: "failed", role: "alert" }, wordsOfPage().failed)),
-  );
+  const fail = (/** @type {string=} */ why) => card.prepend(h("p", { class: "failed", role: "alert" }, why));
+  if (!isSupported()) return fail(whyUnsupported(document.documentElement.lang));
+  (target.dataset.run ? playCell(target) : play(card, card.dataset)).catch(() => fail(wordsOfPage().failed));
 });
 
 const wordsOfPage = () => /** @type {HTMLElement} */ (document.querySelector("main")).dataset;

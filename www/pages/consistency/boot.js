@@ -5,6 +5,7 @@ import { reasonWords, withRetry } from "../../core/errors.js";
 import { addPlaybackKeys, createBands } from "../../features/bands/bands.js";
 import { sentence } from "../../features/bands/page.js";
 import { applyLanguage, attachTranslator, fetchWords } from "../../i18n/i18n.js";
+import { isSupported, supplyMissing } from "../../lib/browser.js";
 import { h } from "../../lib/dom.js";
 import { repairAddress } from "../../core/address.js";
 import { pageSettings } from "../../lib/query.js";
@@ -20,6 +21,8 @@ const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 /** @param {import("../../features/bands/page.js").BandsPage} page @param {import("./header.js").OwnParts} ownParts */
 export async function boot(page, ownParts) {
   applyTheme(page.theme);
+  if (!isSupported()) return;
+  supplyMissing(document);
   createToasts(part("toasts"), page);
   const openFirst = () => {
     history.replaceState(null, "", location.pathname + pageSettings());

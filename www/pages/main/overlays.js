@@ -38,7 +38,8 @@ export async function prepare(app) {
   // Toasts about a run are removed with it. Warnings and notices with a button stay, because they may concern the
   // user's work in the run that is being closed.
   app.on("closing", () => {
-    for (const toast of document.querySelectorAll(".toast:is(.offer, .info:not(:has(.edge)))")) toast.remove();
+    for (const toast of document.querySelectorAll(".toast:is(.offer, .info)"))
+      if (toast.matches(".offer") || !toast.querySelector(".edge")) toast.remove();
   });
   await addStyles("pages/main/overlays.css");
   // The run is inert while the history checker covers it.

@@ -1,6 +1,7 @@
 // Boot and wiring of the page for the user's own node programs. It shows a run that the command-line tool streams live,
 // or a recorded one.
 
+import { isSupported, supplyMissing } from "../../lib/browser.js";
 import { takeDrops } from "../../lib/drop.js";
 import { addWords, applyLanguage, attachTranslator, fetchWords } from "../../i18n/i18n.js";
 import english from "../../locale/en.programs.js";
@@ -33,9 +34,10 @@ const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 addWords(english, () => import("../../locale/zh.programs.js"));
 const run = new OwnRun();
 applyTheme(run.theme);
-boot();
+if (isSupported()) boot();
 
 async function boot() {
+  supplyMissing(document);
   createToasts(part("toasts"), run);
   run.on("failure", reportError);
   // English is the fallback if the translations cannot be fetched.
