@@ -350,8 +350,37 @@ test("one column can hold both the added values and the items that were read", a
   await headline(page, /^Not linearizable/);
   await drop(page, "whole.csv", `${rows.join("\n").replace("{1}", "{1,2}")}\n`);
   await viewOf(page).getByText("whole.csv").waitFor();
-  await viewOf(page).getByLabel("Field of the column data").selectOption("value, items");
   await headline(page, /^Linearizable/);
+  calm();
+  await page.close();
+});
+
+test("the next file with the same header gets the same mapping, and each field is explained", async () => {
+  const { page, calm } = await open(browser, server.address, RUN);
+  const view = viewOf(page);
+  const table = (read, start = "1") => `who,start,end,op,amount\nA,${start},2,put,1\nB,3,4,read,${read}\n`;
+  const field = (name) => view.getByLabel(`Field of the column ${name}`);
+  await drop(page, "first.csv", table("1"));
+  await field("who").waitFor();
+  const choices = await field("who").locator("optgroup option").allTextContents();
+  assert.ok(choices.some((choice) => choice.trim() === "found: value read"));
+  for (const choice of choices) assert.match(choice.trim(), /^[a-z, ]+: (?!history\.)\w/);
+  const fields = { who: "client", start: "call", end: "return", op: "do", amount: "value, found" };
+  for (const [name, value] of Object.entries(fields)) await field(name).selectOption(value);
+  await view.getByLabel("“put” means").selectOption("write");
+  await view.getByLabel("Text for no value").fill("none");
+  await page.keyboard.press("Enter");
+  await headline(page, /^Linearizable/);
+
+  await drop(page, "second.csv", table("none"));
+  await headline(page, /^Not linearizable/);
+  await drop(page, "dates.csv", table("1", "01/02/2026 10:00:00"));
+  await headline(page, /^With this mapping/);
+  assert.match(await view.getByRole("alert").innerText(), /may begin with its day or its month/);
+  assert.equal(await field("start").inputValue(), "call");
+  await drop(page, "other.csv", table("1").replace("amount", "sum"));
+  await headline(page, /^This file needs a mapping/);
+  assert.equal(await field("start").inputValue(), "");
   calm();
   await page.close();
 });

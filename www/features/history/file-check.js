@@ -10,6 +10,12 @@ export const FILE_BYTES_MAX = 64 << 20;
 /** The value of the option `guarantee` that checks transactions by the consistency models, not by levels. */
 export const BY_MODELS = "models";
 
+/**
+ * The user's mappings in this tab, by the names of the columns of the file that they were made for.
+ * @type {Map<string, Pick<FileCheck, "columns" | "words" | "nil">>}
+ */
+const mappings = new Map();
+
 export class FileCheck {
   checker = new Checker();
   /** @type {"running" | "done" | "stopped" | "wrong" | "failed"} */
@@ -48,6 +54,8 @@ export class FileCheck {
   words = new Map();
   /** The text that stands for a missing value (nil) in the file, as entered by the user. */
   nil = "";
+  /** The names of the columns, as they are read without a mapping; empty until they are known. */
+  #header = "";
   #wanted = "";
 
   /**
@@ -100,6 +108,7 @@ export class FileCheck {
         break;
       case "preview":
         this.preview = answer.preview ?? this.preview;
+        if (answer.preview && !this.#header) this.#recallMapping(answer.preview);
         break;
       case "standing": {
         const { model, verdict } = (this.standing = answer.standing);
@@ -124,6 +133,25 @@ export class FileCheck {
     }
   }
 
+  /** True if the user has mapped anything. */
+  get isMapped() {
+    return this.columns.size + this.words.size > 0 || this.nil !== "";
+  }
+
+  /** @param {import("./checker.js").Preview} preview */
+  #recallMapping({ columns }) {
+    // The fields of JSON have no order.
+    this.#header = JSON.stringify(columns.map(({ name }) => name).toSorted());
+    Object.assign(this, mappings.get(this.#header));
+    if (this.isMapped) this.again();
+  }
+
+  #keepMapping() {
+    const { columns, words, nil } = this;
+    mappings.set(this.#header, { columns, words, nil });
+    this.again();
+  }
+
   stop() {
     this.checker.stop();
   }
@@ -139,13 +167,13 @@ export class FileCheck {
   map(pairs, theirs, ours) {
     if (ours) pairs.set(theirs, ours);
     else pairs.delete(theirs);
-    this.again();
+    this.#keepMapping();
   }
 
   /** @param {string} text */
   setNil(text) {
     this.nil = text;
-    this.again();
+    this.#keepMapping();
   }
 
   /** Asks for the drawings of a model, and again once it has a verdict. @param {string} model */

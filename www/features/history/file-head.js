@@ -36,8 +36,10 @@ export function fileHead(app, check, judged) {
 }
 
 /** Why there is no final verdict. @param {App} app @param {FileCheck} check @param {Judged} judged */
-function stateWords(app, { state, text, why, preview }, { all }) {
+function stateWords(app, { state, text, why, preview, isMapped }, { all }) {
   if (text === null) return app.t("consistency.tooLarge", { mb: FILE_BYTES_MAX / 2 ** 20 });
+  // Once something is mapped, the core cannot tell whether more of that would help.
+  if (state === "wrong" && isMapped) return app.t("history.mapping.notYet");
   if (state === "wrong") return app.t(preview?.isNeeded ? "history.mapping.needed" : "history.unreadable");
   if (state === "failed") return app.t("consistency.failed", { why: whyOf(app, why) });
   // A violation is final, but what holds is not known before the end.

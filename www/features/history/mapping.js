@@ -18,12 +18,15 @@ export function mappingView(app, check, preview, changing) {
       check.map(pairs, theirs, ours);
     });
   const [ofOperations, ofEvents] = preview.fields;
+  /** The name is that of the manual and of the errors. @param {string} field */
+  const explained = (field) => `${field}${app.t("page.colon")}${app.t(`history.field.${field.replace(", ", "-")}`)}`;
+  const choicesOf = (/** @type {string[]} */ fields) => fields.map((value) => ({ value, words: explained(value) }));
   /** @param {Preview["columns"][number]} column */
   const fieldOf = ({ name, field }) => {
     const chosen = check.columns.get(name) ?? "";
     const usual = chosen || field === IGNORE ? "" : field;
     const others = [
-      { value: "", words: usual || app.t("history.mapping.none") },
+      { value: "", words: usual ? explained(usual) : app.t("history.mapping.none") },
       { value: IGNORE, words: app.t("history.mapping.ignore") },
     ];
     const onlyOfEvents = ofEvents.filter((one) => !ofOperations.includes(one));
@@ -31,8 +34,8 @@ export function mappingView(app, check, preview, changing) {
       <td>
         <select class=${usual || chosen ? "edge" : "edge unmapped"} aria-label=${app.t("history.mapping.field", { name })} @change=${onchange(check.columns, name)}>
           ${options(others, chosen)}
-          <optgroup label=${app.t("history.mapping.operations")}>${options(verbatim(ofOperations), chosen)}</optgroup>
-          <optgroup label=${app.t("history.mapping.events")}>${options(verbatim(onlyOfEvents), chosen)}</optgroup>
+          <optgroup label=${app.t("history.mapping.operations")}>${options(choicesOf(ofOperations), chosen)}</optgroup>
+          <optgroup label=${app.t("history.mapping.events")}>${options(choicesOf(onlyOfEvents), chosen)}</optgroup>
         </select>
       </td>`;
   };
