@@ -150,8 +150,9 @@ test("a mistake is said below its line, the last code that ran stays, and what w
   await typed();
   // Another run, and back.
   await openScenario(page, "raft/leader-election");
-  await page.getByRole("heading", { name: "A protocol of your own" }).waitFor();
+  await page.locator("#side").waitFor({ state: "hidden" });
   await page.goBack();
+  await page.getByRole("button", { name: "Edit protocol" }).click();
   await typed();
   await page.locator(".protocol-foot .link").click();
   await page.keyboard.press("End");
@@ -316,13 +317,18 @@ test("a mistake in a scenario is named in the page's language, even if it quotes
   await page.close();
 });
 
-test("a built-in protocol offers only examples that open in the editor", async () => {
+test("Write a protocol opens an editor from a built-in protocol, and a run without source closes it", async () => {
   const { page, calm } = await open(browser, server.address, "?lang=en&scenario=raft/figure-8", LAPTOP);
-  const examples = (await showPanel(page, "protocol")).locator(".protocol-starts").getByRole("button");
-  await examples.first().waitFor();
-  assert.ok(!(await examples.allInnerTexts()).includes("raft-rs"), "a module has no source code");
-  await examples.first().click();
-  await page.locator(".cm-line").first().waitFor();
+  const panel = await showPanel(page, "protocol");
+  await panel.locator(".cm-content:focus").waitFor();
+  const fromMenu = await panel.locator(".cm-line").first().innerText();
+  assert.ok((await panel.getByRole("button").count()) < 10);
+  await panel.getByRole("button", { name: "Sample designs" }).waitFor();
+  await page.evaluate(() => probe.openScenario("raft/figure-8"));
+  await panel.waitFor({ state: "hidden" });
+  await page.locator("#gallery").click();
+  await page.locator("[data-tile=own]").click();
+  assert.equal(await panel.locator(".cm-line").first().innerText(), fromMenu);
   calm();
   await page.close();
 });

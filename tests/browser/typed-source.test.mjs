@@ -70,6 +70,7 @@ test("two tabs keep their drafts, clicked runs do not push them out, and full st
   await one.getByText("The browser cannot save this code.").waitFor();
   await openScenario(one, "raft/figure-7");
   await openSaved(one, false);
+  await edit(one);
   await line(one, "(fourthfourth").waitFor();
   await context.close();
 });

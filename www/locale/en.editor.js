@@ -21,8 +21,6 @@ export default {
   "protocol.number": "Number in line {line}",
   "protocol.less": "less",
   "protocol.more": "more",
-  "protocol.own": "A protocol of your own",
-  "protocol.builtIn": "{title} is built in and has no source code here. Start from an example that works:",
   "protocol.task": "Make a task",
   "task.select": "First select the lines that students are to write.",
   "task.instruction": "Write the missing lines.",

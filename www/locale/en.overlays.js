@@ -85,7 +85,6 @@ export default {
   "more.quiz": "Ask me what happens next",
   "more.task": "Task for students…",
   "more.taskSelect": "Select the lines that students are to write, and press “Make a task”.",
-  "more.taskChoose": "Choose an example, select the lines that students are to write, and press “Make a task”.",
   "more.protocol": "Write a protocol",
   "landing.next": "Why is there never a second leader in one term?",
   "landing.lesson": "Open the Raft lesson",

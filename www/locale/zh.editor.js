@@ -22,8 +22,6 @@ export default {
   "protocol.number": "第 {line} 行的数字",
   "protocol.less": "减少",
   "protocol.more": "增加",
-  "protocol.own": "自己的协议",
-  "protocol.builtIn": "{title}是内置协议，这里没有它的源代码。从一个能运行的示例开始：",
   "protocol.task": "布置任务",
   "task.select": "请先选中要让学生来写的那几行。",
   "task.instruction": "写出缺少的几行。",

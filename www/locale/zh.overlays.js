@@ -86,7 +86,6 @@ export default {
   "more.quiz": "考考我接下来会怎样",
   "more.task": "给学生出题…",
   "more.taskSelect": "选中要让学生编写的行，再按“布置任务”。",
-  "more.taskChoose": "先选一个示例，选中要让学生编写的行，再按“布置任务”。",
   "more.protocol": "编写协议",
   "landing.next": "为什么一个任期内不会有第二个领导者？",
   "landing.lesson": "打开 Raft 这一课",

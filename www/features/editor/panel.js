@@ -1,5 +1,4 @@
-// A protocol's source beside the stage, with its status and its commands. A built-in protocol has a list of sources to
-// start from instead.
+// A protocol's source beside the stage, with its status and its commands.
 
 import { withRetry } from "../../core/errors.js";
 import { h } from "../../lib/dom.js";
@@ -9,7 +8,7 @@ import { html, render } from "../../ui/html.js";
 import { manualButton, seeManual } from "../../ui/manual-views.js";
 import { SourceCheck } from "./check.js";
 import { SourceEditor } from "./code.js";
-import { allExamples, exampleList, openDesignMenu } from "./examples.js";
+import { openDesignMenu } from "./examples.js";
 import { checksumOf, isHandout, isTask } from "./gaps.js";
 import { numberField } from "./number-field.js";
 import { TaskVerdict } from "./task.js";
@@ -32,8 +31,6 @@ const FIGURE_STEPS = 64;
 export const create = (host, app) => new ProtocolPanel(host, app);
 
 class ProtocolPanel {
-  /** What a built-in protocol's panel offers instead: the sources to start from. @type {import("../../core/search-terms.js").Example[] | null} */
-  #examples = null;
   /** The number that was tapped. @type {import("./numbers.js").Literal | null} */
   #number = null;
   /**
@@ -100,10 +97,9 @@ class ProtocolPanel {
       this.#wanted = undefined;
     }
     this.#wantsFocus ||= Boolean(request?.focus);
-    const example = /** @type {HTMLElement | null} */ (this.host.querySelector(".protocol-starts button"));
-    if (!this.#wantsFocus || (!hasText && !example)) return;
+    if (!this.#wantsFocus || !hasText) return;
     this.#wantsFocus = false;
-    (example ?? this.#code).focus();
+    this.#code.focus();
   }
 
   // ---- following the run
@@ -128,18 +124,9 @@ class ProtocolPanel {
 
   #showSource() {
     const source = this.#source.followRun();
-    if (source === undefined) return void this.#loadExamples().catch((error) => this.app.reportError(error));
-    this.#examples = null;
+    if (source === undefined) return;
     this.#show();
     this.#answer = savedAnswer(this.app, this.#source.fillEditor(source));
-    this.update();
-  }
-
-  async #loadExamples() {
-    this.#examples ??= [];
-    this.#show();
-    const all = await allExamples();
-    this.#examples &&= all;
     this.update();
   }
 
@@ -181,10 +168,9 @@ class ProtocolPanel {
     this.#code.setLabel(app.t("protocol.editor"));
     const view = html`
       <div class="panel protocol${isRefused ? " is-refused" : ""}">
-        <div class="protocol-written${isHandout(running) ? " is-handout" : ""}" ?hidden=${this.#examples !== null}>
+        <div class="protocol-written${isHandout(running) ? " is-handout" : ""}">
           ${this.#editorHost}${this.#task.root}${this.#foot()}
         </div>
-        ${this.#examples && exampleList(app, this.#examples)}
       </div>`;
     render(view, this.host);
   }

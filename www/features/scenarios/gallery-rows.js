@@ -1,5 +1,6 @@
 // The rows and tiles that the gallery's views share.
 
+import { editBuiltInSource } from "../../run/built-in-source.js";
 import { pick } from "../../i18n/i18n.js";
 import { pageSettings } from "../../lib/query.js";
 import { MANUAL, SITE } from "../../lib/root.js";
@@ -33,7 +34,9 @@ export const row = (gallery, { title, about, open, isCurrent = false, look = "" 
 /** @param {Gallery} gallery @param {Entry} entry a run, a lesson or a design */
 export const opener = (gallery, entry) => () => {
   if (entry.kind === "run") return gallery.app.run.openScenario(entry.id);
-  return entry.kind === "design" ? gallery.edit(nameOf(entry)) : gallery.options.lesson(nameOf(entry));
+  return entry.kind === "design"
+    ? editBuiltInSource(gallery.app, nameOf(entry))
+    : gallery.options.lesson(nameOf(entry));
 };
 
 /** @param {{id: string, name: string, about: string, isCurrent?: boolean, look?: string}} tile @param {() => unknown} onclick */

@@ -5,6 +5,7 @@ import { isCoreError, withRetry } from "../../core/errors.js";
 import { keptJson, scenarioList, thumbnailTable, topicList } from "../../core/json-files.js";
 import { termTable } from "../../core/search-terms.js";
 import { SITE } from "../../lib/root.js";
+import { editBuiltInSource } from "../../run/built-in-source.js";
 import { subjectOf } from "../../run/subjects.js";
 import { button, icon, withValue } from "../../ui/components.js";
 import { createDialog } from "../../ui/dialog.js";
@@ -134,12 +135,7 @@ export class Gallery {
     }
   };
 
-  /** Opens a built-in source in the editor. @param {string} name */
-  async edit(name) {
-    if (await this.app.run.openText(`protocol ${this.table.own.protocol} ${name}\n`)) this.app.panels.show("protocol");
-  }
-
-  writeOwn = this.leaving(() => this.edit(this.table.own.subject));
+  writeOwn = this.leaving(() => editBuiltInSource(this.app));
 
   /** The open run or lesson. */
   get present() {

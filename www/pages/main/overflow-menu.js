@@ -7,6 +7,7 @@ import { openHelp } from "./help.js";
 import { offlineRows } from "./offline-copy.js";
 import { chooseFile } from "./open-file.js";
 import { togglePresentation } from "./presentation.js";
+import { editBuiltInSource } from "../../run/built-in-source.js";
 import { closePopover, openMenu, standBelow } from "../../ui/popover.js";
 import { icon } from "../../ui/components.js";
 import { html, nodesOf } from "../../ui/html.js";
@@ -55,13 +56,13 @@ export function openOverflowMenu(app, button, onError) {
     },
     { label: app.t("tabs.settings"), icon: "timer", run: () => app.panels.show("settings") },
     { label: app.t("more.text"), icon: "command", run: () => app.panels.show("scenario") },
-    { label: app.t("more.protocol"), icon: "pen", run: () => app.panels.show("protocol", { focus: true }) },
+    { label: app.t("more.protocol"), icon: "pen", run: () => void openEditor(app) },
     {
       label: app.t("more.task"),
       icon: "steps",
-      run: () => {
-        app.panels.show("protocol", { focus: true });
-        app.toast(app.t(app.run.hasSource ? "more.taskSelect" : "more.taskChoose"), "offer");
+      run: async () => {
+        await openEditor(app);
+        if (app.run.hasSource) app.toast(app.t("more.taskSelect"), "offer");
       },
     },
     { label: app.t("more.quiz"), icon: "help", run: () => void openQuiz(app) },
@@ -89,6 +90,12 @@ export function openOverflowMenu(app, button, onError) {
       () => panel.querySelector("a")?.setAttribute("href", comparisonAddress(app)),
       () => {},
     );
+}
+
+/** Shows the run's source in the editor, or a small protocol to start from if it has none. @param {App} app */
+async function openEditor(app) {
+  if (app.run.hasSource) app.panels.show("protocol", { focus: true });
+  else await editBuiltInSource(app, undefined, { focus: true }).catch((error) => app.reportError(error));
 }
 
 /**

@@ -49,6 +49,7 @@ export class Tabs {
     // The inspector was opened for a node of the previous run, so it closes. Other panels open runs themselves, and
     // stay.
     app.on("open", ({ isSame, replaces }) => !isSame && !replaces && this.#current?.id === "inspector" && this.#hide());
+    app.on("open", () => this.#current?.id === "protocol" && !app.run.hasSource && this.#hide());
     app.on("language", () => this.#draw());
     this.#draw();
     // Escape closes a menu or a form first.
