@@ -201,3 +201,23 @@ test("a goal that was reached with a switched rule does not count after a reload
   calm();
   await page.close();
 });
+
+test("saved runs with one title differ by the last action, and else by the time", async () => {
+  const context = await browser.newContext(DESKTOP);
+  let page;
+  for (const [place, node] of [0, 1, 2, 2].entries()) {
+    page = await tab(context, `?protocol=raft&nodes=3&seed=${place + 1}`);
+    await page.clock.setFixedTime(Date.UTC(2030, 0, 1, 0, 0, place));
+    await crash(page, node);
+    await keptWorks(page, place + 1);
+  }
+  await openGallery(page);
+  await page.locator(".own-run").first().waitFor();
+  const rows = await page.locator(".own-run span").allTextContents();
+  assert.deepEqual(
+    rows.map((row) => /you crashed (\w+) · step \d/.exec(row)?.[1]),
+    ["n3", "n3", "n2", "n1"],
+  );
+  assert.equal(new Set(rows).size, 4);
+  await context.close();
+});

@@ -9,9 +9,9 @@ import { recall, recallNames, remember } from "../lib/storage.js";
  * @typedef {{protocol?: string, scenario?: string}} Drafts
  */
 /**
- * The stored format; `deed` is the user's last action.
+ * The stored format; `deed` is the user's last action, `who` the name of its node, and `step` the present step.
  * @typedef {{name: string, link: string, text: string, title: import("../core/types.js").Words, savedAt: number,
- *   deed?: import("./undo.js").UserAction | null, drafts?: Drafts,
+ *   deed?: import("./undo.js").UserAction | null, who?: string, step?: number, drafts?: Drafts,
  *   timeline?: import("./saved-timeline.js").SavedTimeline}} SavedRun
  */
 
@@ -235,7 +235,10 @@ export class SavedRuns {
       name = this.list().find(isSame)?.name ?? `${PREFIX}${savedAt}.${Math.random()}`;
     const unnamed = { [page.language]: page.t("header.unnamed", { nodes: about.nodes }) };
     const title = page.words(about.title) ? about.title : unnamed;
-    const saved = { link, text, title, savedAt, deed: page.undo.last, drafts, timeline };
+    const { nodes, cursor } = page.run.frame;
+    const deed = page.undo.last;
+    const who = nodes[deed?.action.node]?.name;
+    const saved = { link, text, title, savedAt, deed, who, step: cursor.index, drafts, timeline };
     const isWhole = remember(name, JSON.stringify(saved));
     const isStored = isWhole || remember(name, JSON.stringify({ ...saved, timeline: undefined }));
     if (isStored) {

@@ -1,6 +1,6 @@
 // The gallery's first view: the user's saved runs, questions by topic, and all subjects by family.
 
-import { pick } from "../../i18n/i18n.js";
+import { lookUp, pick } from "../../i18n/i18n.js";
 import { SITE } from "../../lib/root.js";
 import { subjectIn } from "../../run/subjects.js";
 import { answerAddress } from "../../ui/answer-address.js";
@@ -24,12 +24,13 @@ export const overview = (gallery) => [savedRuns(gallery), SITE && questions(gall
 /** @param {Gallery} gallery */
 function savedRuns(gallery) {
   const { app } = gallery;
-  const all = app.savedRuns.list().map((run) => {
-    const date = new Date(run.savedAt).toLocaleString(app.language, { dateStyle: "medium", timeStyle: "short" });
-    const subject = gallery.subjectNamed(subjectIn(run.text));
+  const runs = app.savedRuns.list();
+  const abouts = runs.map((run) => aboutSaved(gallery, run, "short"));
+  const all = runs.map((run, place) => {
+    const isAlike = abouts.filter((about) => about === abouts[place]).length > 1;
     return row(gallery, {
       title: [icon("history", 14), pick(app.language, run.title) || app.t("header.untitled")],
-      about: subject ? `${pick(app.language, subject.name)} · ${date}` : date,
+      about: isAlike ? aboutSaved(gallery, run, "medium") : abouts[place],
       open: () => app.savedRuns.restore(run),
       isCurrent: app.savedRuns.name === run.name,
       look: "own-run",
@@ -44,6 +45,27 @@ function savedRuns(gallery) {
       <div class="gallery-list">${all.slice(0, SAVED_SHOWN)}</div>
       ${rest.length > 0 && details(more, html`<div class="gallery-list">${rest}</div>`, { look: "fold" })}
     </section>`;
+}
+
+/**
+ * What tells a saved run from others with its title: the user's last action, the step and the time.
+ * @param {Gallery} gallery
+ * @param {import("../../run/saved-runs.js").SavedRun} run
+ * @param {"short" | "medium"} timeStyle without or with seconds
+ */
+function aboutSaved(gallery, { text, deed, who, step, savedAt }, timeStyle) {
+  const { language } = gallery.app;
+  const subject = gallery.subjectNamed(subjectIn(text));
+  // Earlier versions saved the node's number without its name.
+  const isNamed = deed?.action.node === undefined || who !== undefined;
+  return [
+    subject && pick(language, subject.name),
+    isNamed && lookUp(language, `header.after.${deed?.action.type}`, { who: who ?? "" }),
+    step && gallery.app.t("header.savedStep", { step }),
+    new Date(savedAt).toLocaleString(language, { dateStyle: "medium", timeStyle }),
+  ]
+    .filter(Boolean)
+    .join(" · ");
 }
 
 /** @param {Gallery} gallery */
