@@ -95,6 +95,7 @@ export default {
   "bands.course": "On to the first lesson of the course",
   "bands.link": "Link to this script",
   "bands.element": "Embed it as an element",
+  "bands.localElement": "Embed it as an element, only on pages of this server",
   "bands.frame": "Embed it in a frame",
   "bands.copy": "Copy",
   "bands.notCopied": "The browser does not allow copying: the text is selected, so copy it yourself.",

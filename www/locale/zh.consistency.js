@@ -95,6 +95,7 @@ export default {
   "bands.course": "进入课程的第一课",
   "bands.link": "这组操作的链接",
   "bands.element": "以元素嵌入网页",
+  "bands.localElement": "以元素嵌入网页（仅限本服务器的网页）",
   "bands.frame": "以框架嵌入网页",
   "bands.copy": "复制",
   "bands.notCopied": "浏览器不允许复制：文字已选中，请手动复制。",

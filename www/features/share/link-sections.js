@@ -5,7 +5,7 @@ import { heading, link } from "../../ui/components.js";
 import { html } from "../../ui/html.js";
 import { field, stepEnding } from "./controls.js";
 import { baseName } from "./exports.js";
-import { frameMarkup, markdownLink, markdownPicture } from "./markup.js";
+import { embedCodes, markdownLink, markdownPicture } from "./markup.js";
 
 /** @import { App } from "../../run/app.js" */
 /** @import { Addresses } from "./addresses.js" */
@@ -59,16 +59,23 @@ export function otherLinks(app, { url, encoded, isNamed, isPublic }) {
   ];
 }
 
+/** The embed code that works on any page. @param {App} app @param {Addresses} addresses @param {string} title */
+export function firstEmbed(app, { source }, title) {
+  const [{ kind, markup }] = embedCodes(source, title);
+  return [heading(app.t("share.embed"), app.t("share.embedHint")), field(app, kind, app.t(`share.${kind}`), markup)];
+}
+
 /** The markup for documents. @param {App} app @param {Addresses} addresses @param {string} title */
 export function documentLinks(app, { source, url }, title) {
   const file = baseName(app) + stepEnding(app, "svg");
-  /** @param {"markdown" | "markdownPicture" | "frame"} name @param {string} value @param {string} [hint] */
+  /** @param {"markdown" | "markdownPicture" | "element" | "frame"} name @param {string} value @param {string} [hint] */
   const row = (name, value, hint) => html`
     <p class="what">${app.t(`share.${name}`)}${hint && html`<small class="quiet"> ${hint}</small>`}</p>
     ${field(app, name, app.t(`share.${name}`), value)}`;
+  const [, { kind, markup, isLocal }] = embedCodes(source, title);
   return [
     row("markdown", markdownLink(title, url)),
     row("markdownPicture", markdownPicture(title, file, url), app.t("share.markdownPictureHint", { file })),
-    row("frame", frameMarkup(source, title)),
+    row(kind, markup, isLocal ? app.t("share.localHint") : undefined),
   ];
 }

@@ -15,23 +15,35 @@ const BANDS_HEIGHT = 740;
  * @typedef {{scenario?: string, at?: number | null, view?: string, consistency?: string, compare?: string, module?: string}} Source
  */
 
-/** The `sandbox` attribute of an embedding iframe. */
-let sandbox = "allow-scripts allow-popups allow-popups-to-escape-sandbox";
+const SANDBOX = "allow-scripts allow-popups allow-popups-to-escape-sandbox";
+
+/** False if the server is known to send no CORS header, without which no other origin can load its scripts. */
+let sendsCors = true;
 /** @type {Promise<void> | undefined} */
 let learning;
 
-/**
- * Adapts `frameMarkup` to this page's server. A sandboxed frame has no origin, so it gets its scripts only from a server
- * that sends CORS headers. On any other it must keep its origin.
- */
-export async function learnSandbox() {
+/** Asks this page's server for its headers, on which `embedCodes` depends. */
+export async function learnServer() {
   if (SITE?.origin !== globalThis.origin) return;
   await (learning ??= fetch(`${SITE}embed/`).then(
     ({ ok, headers }) => {
-      if (ok && headers.get("access-control-allow-origin") !== "*") sandbox += " allow-same-origin";
+      if (ok) sendsCors = headers.get("access-control-allow-origin") === "*";
     },
     () => (learning = undefined),
   ));
+}
+
+/**
+ * The two ways to embed a run. The first works on a page of any origin; one that `isLocal` works only on pages of the
+ * playground's own server.
+ * @param {Source} source
+ * @param {string} title
+ * @returns {{kind: "element" | "frame", markup: string, isLocal: boolean}[]}
+ */
+export function embedCodes(source, title) {
+  const element = { kind: /** @type {const} */ ("element"), markup: elementMarkup(source), isLocal: !sendsCors };
+  const frame = { kind: /** @type {const} */ ("frame"), markup: frameMarkup(source, title), isLocal: false };
+  return sendsCors ? [element, frame] : [frame, element];
 }
 
 /**
@@ -75,7 +87,7 @@ export function markdownPicture(title, file, url) {
  * generators leave unchanged.
  * @param {Source} source
  */
-export function elementMarkup({ scenario = "", at = null, view, consistency, compare, module }) {
+function elementMarkup({ scenario = "", at = null, view, consistency, compare, module }) {
   const [name, value] = subjectOf({ scenario, consistency, compare });
   const shown = `${name}="${escapeText(value)}"`;
   const moment = (at === null ? "" : ` at="${at}"`) + (isChosen(view) ? ` view="${view}"` : "");
@@ -90,7 +102,7 @@ export function elementMarkup({ scenario = "", at = null, view, consistency, com
  * @param {Source} source
  * @param {string} title
  */
-export function frameMarkup({ scenario = "", at = null, view, consistency, compare, module }, title) {
+function frameMarkup({ scenario = "", at = null, view, consistency, compare, module }, title) {
   const [name, value] = subjectOf({ scenario, consistency, compare });
   const isLink = /^[vc]\d+\./.test(value);
   const query = [
@@ -102,6 +114,8 @@ export function frameMarkup({ scenario = "", at = null, view, consistency, compa
     .filter(Boolean)
     .join("&");
   const place = (query && `?${query}`) + (isLink ? `#${value}` : "");
+  // A sandboxed frame has no origin, so without CORS it must keep its own to get its scripts.
+  const sandbox = sendsCors ? SANDBOX : `${SANDBOX} allow-same-origin`;
   return (
     `<iframe src="${escapeText(`${site()}embed/${place}`)}" title="${escapeText(title)}" width="100%" height="${name === "scenario" ? HEIGHT : BANDS_HEIGHT}"` +
     ` sandbox="${sandbox}"></iframe>`

@@ -5,11 +5,11 @@ import { throttle } from "../../lib/throttle.js";
 import { heading, icon, quiet } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
 import { addressesOf } from "./addresses.js";
-import { field, radios } from "./controls.js";
+import { radios } from "./controls.js";
 import { makers } from "./exports.js";
 import { FileSections } from "./file-sections.js";
-import { documentLinks, mainLink, otherLinks } from "./link-sections.js";
-import { elementMarkup, learnSandbox } from "./markup.js";
+import { documentLinks, firstEmbed, mainLink, otherLinks } from "./link-sections.js";
+import { learnServer } from "./markup.js";
 import { QrSection } from "./qr-section.js";
 
 /** @import { App } from "../../run/app.js" */
@@ -26,6 +26,8 @@ class SharePanel {
   #isWhole = true;
   /** How long the last update took. */
   #costMs = 0;
+  /** The embed codes wait for the server's headers, so that nobody copies one that will not work. */
+  #knowsServer = false;
   #make;
   #qr;
   #files;
@@ -40,7 +42,10 @@ class SharePanel {
     this.update = throttle(this.#show, () =>
       Math.max(app.playback.playing ? UPDATE_EVERY_MS : 0, this.#costMs * COST_FACTOR),
     );
-    void learnSandbox().then(this.#show);
+    void learnServer().then(() => {
+      this.#knowsServer = true;
+      this.#show();
+    });
   }
 
   #show = () => {
@@ -54,6 +59,7 @@ class SharePanel {
     const { app } = this;
     const addresses = addressesOf(app, this.#isWhole, this.#show);
     const isLinked = addresses.isPublic && addresses.link !== "";
+    const canEmbed = isLinked && this.#knowsServer;
     // Drawing the preview is most of this panel's work, so it waits until it is unfolded.
     const hasPreview = this.host.querySelector("[data-key=fold-picture][open]") !== null;
     return html`
@@ -61,10 +67,9 @@ class SharePanel {
         ${heading(app.t("share.link"))}
         ${mainLink(app, addresses)}
         ${isLinked && this.#qr.view(addresses.url)}
-        ${isLinked && heading(app.t("share.embed"), app.t("share.embedHint"))}
-        ${isLinked && field(app, "element", app.t("share.element"), elementMarkup(addresses.source))}
+        ${canEmbed && firstEmbed(app, addresses, this.#make.title())}
         ${this.#fold("links", [this.#extentChoice(), quiet(app.t("share.hint")), otherLinks(app, addresses)])}
-        ${isLinked && this.#fold("documents", documentLinks(app, addresses, this.#make.title()))}
+        ${canEmbed && this.#fold("documents", documentLinks(app, addresses, this.#make.title()))}
         ${this.#fold("picture", this.#files.picture(hasPreview))}
         ${this.#fold("slides", this.#files.slides())}
         ${this.#fold("animation", this.#files.animation())}

@@ -1,7 +1,7 @@
 // The header of the bands pages: links to the playground and the course, sharing, language and theme.
 
 import { nameOf, referenceIn } from "../../core/user-modules.js";
-import { elementMarkup, frameMarkup, learnSandbox } from "../../features/share/markup.js";
+import { embedCodes, learnServer } from "../../features/share/markup.js";
 import { pageSettings } from "../../lib/query.js";
 import { SITE } from "../../lib/root.js";
 import { button, icon } from "../../ui/components.js";
@@ -62,14 +62,14 @@ async function openShare(page, click) {
         ${button(page.t("bands.copy"), copy, { label: `${page.t("bands.copy")}${page.t("page.colon")}${name}` })}
       </div>`;
   };
-  await learnSandbox();
+  await learnServer();
   const { script, panels } = page.figure;
   const module = panels.map(({ subject }) => referenceIn(`protocol ${subject}`)).find(Boolean);
   const source = { [page.kind]: script, module: module && `${nameOf(module)}.wasm` };
-  const fields = html`
-    ${field("share-link", page.texts.link, ownAddress(page))}
-    ${SITE && field("share-element", page.t("bands.element"), elementMarkup(source))}
-    ${SITE && field("share-frame", page.t("bands.frame"), frameMarkup(source, page.texts.name))}`;
+  const embeds = (SITE ? embedCodes(source, page.texts.name) : []).map(({ kind, markup, isLocal }) =>
+    field(`share-${kind}`, page.t(isLocal ? "bands.localElement" : `bands.${kind}`), markup),
+  );
+  const fields = html`${field("share-link", page.texts.link, ownAddress(page))}${embeds}`;
   const title = page.t("header.share");
   standBelow(openPanel(anchorOf(opener), { title }, [popTitle(title), nodesOf(fields)]), opener);
 }
