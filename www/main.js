@@ -7,6 +7,7 @@ import { termTable } from "./core/search-terms.js";
 import { applyLanguage, attachTranslator, fetchWords } from "./i18n/i18n.js";
 import { isSupported, supplyMissing } from "./lib/browser.js";
 import { takeDrops } from "./lib/drop.js";
+import { openerName } from "./lib/opener.js";
 import { applyTheme, watchSystemTheme } from "./lib/theme.js";
 import { addStyles } from "./lib/workers.js";
 import { createCaption } from "./pages/main/caption.js";
@@ -121,6 +122,8 @@ async function boot() {
   });
   await yieldToBrowser();
   void followAddress(app, overlays, showError, hasShownGallery).then(noteOpened);
+  // The overlays have the way back. A failure is reported when an overlay is asked for.
+  if (openerName()) opened.then(() => overlays.load()).catch(() => {});
 }
 
 /** @param {(error: unknown) => void} showError @returns {Promise<boolean>} false if the gallery could not be fetched */

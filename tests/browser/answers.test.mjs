@@ -153,7 +153,7 @@ test("a live figure pauses at Space, ends with its recording, and links in its p
   await page.keyboard.press("Space");
   assert.ok((await state()).index < 20, "Play at the end starts again");
   await player.locator(".open").hover();
-  await player.locator('.open[href*="?lang=zh#"]').waitFor();
+  await player.locator('.open[href*="&at="][href*="&lang=zh"]').waitFor();
   await page.close();
 });
 

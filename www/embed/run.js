@@ -6,9 +6,8 @@ import { nodeName } from "../run/names.js";
 import { isCoreError, isLost, lostKeys, whyOf } from "../core/errors.js";
 import { isOutdated, reload } from "../lib/build.js";
 import { fill, h, icon } from "../lib/dom.js";
-import { callCoreAsync, isMoreThere } from "../core/engine.js";
+import { callCoreAsync } from "../core/engine.js";
 import { fetchWords, pick, attachTranslator, translate } from "../i18n/i18n.js";
-import { SITE } from "../lib/root.js";
 import { Stage } from "../stage/stage.js";
 import { captionNodes } from "../ui/caption.js";
 import { fitCaption } from "../ui/fit-caption.js";
@@ -20,6 +19,7 @@ import { Growth } from "./growth.js";
 import { schemeOf, watchHostTheme } from "./host-theme.js";
 import { addInteraction, onPageKey } from "./interaction.js";
 import { fetchModule } from "./module.js";
+import { createOpenLink } from "./open-link.js";
 import { fillBehindPoster, posterOf } from "./poster.js";
 
 /** @typedef {import("./attributes.js").EmbedOptions} EmbedOptions */
@@ -86,14 +86,7 @@ export class Player {
     if (this.#isBare) app.confine();
     void app.useLanguage(options.language);
     this.title = h("span", { class: "title", part: "title" });
-    this.away = h("a", {
-      class: "open",
-      part: "link",
-      href: SITE?.href,
-      hidden: SITE === null,
-      target: "_blank",
-      rel: "noopener",
-    });
+    this.away = createOpenLink(app, element.dataset.answer);
     this.head = h("div", { class: "head", part: "head" }, this.title, this.away);
     this.diagnostics = h("ul", { class: "complaints", part: "complaints", role: "alert", hidden: true });
     this.error = h("div", { class: "error", part: "trouble", role: "alert", hidden: true });
@@ -142,11 +135,7 @@ export class Player {
     app.on("open", () => this.#relabel());
     app.on("language", () => this.#relabel());
     app.on("title", () => this.#showTitle());
-    app.on("line", () => void this.#address());
     app.on("play", () => this.#notify(true));
-    app.on("refresh", ({ kind }) => {
-      if (kind === "act") void this.#address();
-    });
     app.on("change", () => {
       this.#showMoment();
       this.#notify(!app.playback.playing);
@@ -372,14 +361,6 @@ export class Player {
       watchHostTheme(() => this.#recolour()),
     );
     this.frame.addEventListener("keydown", (event) => onPageKey(this.#app, event), { signal });
-    const address = () => void this.#address();
-    for (const sign of ["pointerenter", "focus"]) this.away.addEventListener(sign, address);
-    this.away.addEventListener("click", (event) => {
-      if (isMoreThere()) return;
-      // A tap has no hover before it, so the module that makes the link has not been fetched yet.
-      event.preventDefault();
-      void this.#address().then(() => window.open(this.away.href, "_blank", "noopener"));
-    });
   }
 
   /**
@@ -470,21 +451,8 @@ export class Player {
     this.#showTitle();
     this.#notes = [app.run.about.about, ...app.run.playground.notes()];
     this.#makeRoom();
-    if (SITE)
-      this.away.href = new URL(app.run.scenarioId === null ? "." : `.?scenario=${app.run.scenarioId}`, SITE).href;
     this.#namedMs = 0;
     this.#showMoment();
-  }
-
-  /** Points the link that opens the full playground at the current step. */
-  async #address() {
-    try {
-      const link = SITE && (await this.#app.momentLink());
-      const query = this.#isBare ? `?lang=${this.#app.language}` : "";
-      if (SITE && link) this.away.href = new URL(`.${query}#${link}`, SITE).href;
-    } catch {
-      // The link is too long or cannot be made now. The previous address stays, which opens the run at its start.
-    }
   }
 
   /** @param {import("../run/caption.js").CaptionContent} content */

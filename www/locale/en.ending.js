@@ -6,6 +6,5 @@ export default {
   "ending.remedy": "The remedy:",
   "ending.isRemedy": "This run has shown the remedy.",
   "ending.watch": "Watch it with the remedy",
-  "ending.play": "Free play",
   "ending.read": "Read the full answer",
 };

@@ -17,6 +17,8 @@ export class App extends RunPage {
    * @type {Views | undefined}
    */
   views;
+  /** The name of the answer from which the user last came to a run; empty without one. */
+  askedAnswer = "";
 
   /**
    * @param {import("../core/errors.js").Engine} engine
@@ -27,6 +29,11 @@ export class App extends RunPage {
     super(engine);
     this.requestModule = requestModule;
     this.openSql = openSql;
+  }
+
+  /** @param {string} name */
+  setAskedAnswer(name) {
+    this.askedAnswer = name;
   }
 
   /** @param {Views} views */

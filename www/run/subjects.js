@@ -7,6 +7,10 @@ import { callCore } from "../core/engine.js";
 /** True for the id of a subject's scenario for free play. @param {string} id */
 export const isPlayScenario = (id) => /[/-]play$/.test(id);
 
+/** @param {import("../core/types.js").ScenarioEntry[]} scenarios @param {string | null | undefined} subject */
+export const playScenarioOf = (scenarios, subject) =>
+  scenarios.find((entry) => entry.subject === subject && !entry.unlisted && isPlayScenario(entry.id))?.id;
+
 /** The id of a scenario's subject. A scenario names its built-in source until the user edits that source. @param {string} text */
 export const subjectIn = (text) => /^protocol (?:\w+ )?([\w@-]+)$/m.exec(text)?.[1];
 

@@ -20,6 +20,9 @@ const SIGNS = { good: "✓", bad: "✗", mixed: "?" };
 const inPlayground = (address, language) =>
   escapeText(`../${address}${address.includes("?") ? "&" : "?"}lang=${language}`);
 
+/** Names the answer in a link to a run, for the way back (www/lib/opener.js). @param {string} address @param {string} id */
+const fromAnswer = (address, id) => (address.startsWith("index.html?") ? `${address}&from=q/${id}` : address);
+
 /** The anchor of a topic in the list of all answers. @param {Topic} topic */
 const anchorOf = ({ name }) => name.en.toLowerCase().replaceAll(/\W+/g, "-");
 
@@ -50,7 +53,7 @@ function page(id, language, { title, about, main }) {
 <a href="${inPlayground("index.html?gallery", language)}">${words.gallery}</a>
 <a href="${fileName(id, otherLanguage, "html")}" lang="${other.tag}">${other.language}</a>
 </header>
-<main data-failed="${words.failed}" data-back="${words.back}">
+<main data-answer="${id}" data-failed="${words.failed}" data-back="${words.back}">
 ${main}
 </main>
 </body>
@@ -70,8 +73,8 @@ export function answerPage(answer, language, drawn, all) {
   const figures = text.figures.map((figure, place) => {
     const body =
       figure.kind === "table"
-        ? tableOf(figure, drawn[place], language, examplePlace < place ? "above" : "below")
-        : stillOf(figure, drawn[place], language, place);
+        ? tableOf(answer, figure, drawn[place], language, examplePlace < place ? "above" : "below")
+        : stillOf(answer, figure, drawn[place], language, place);
     // The heading of the first figure is hidden, unless it is a table, so that the figure follows the answer directly.
     const heading = `<h2${place === 0 && figure.kind !== "table" ? ' class="unseen"' : ""}>${escapeText(figure.heading)}</h2>`;
     return `${heading}\n${body}`;
@@ -118,15 +121,21 @@ const linkTo = (answer, language) =>
 /**
  * The HTML of a figure as a still picture with its caption. Without JavaScript, its Play link opens the run in the
  * playground.
- * @param {Figure} figure @param {Still} still @param {Language} language @param {number} place
+ * @param {Answer} answer @param {Figure} figure @param {Still} still @param {Language} language @param {number} place
  */
-function stillOf({ kind, id, at, view, address, caption }, { path, wide, narrow, description }, language, place) {
+function stillOf(
+  answer,
+  { kind, id, at, view, address, caption },
+  { path, wide, narrow, description },
+  language,
+  place,
+) {
   const words = WORDS[language];
   const isRun = kind === "run";
   const data = isRun ? `data-scenario="${id}" data-view="${view}" data-point="${at}"` : `data-${kind}="${id}"`;
   const size = (/** @type {Still["wide"]} */ { width, height }) => `width="${width}" height="${height}"`;
   return `<figure ${data}>
-<figcaption><p>${caption.html}</p><a class="play" href="${inPlayground(address.replace(/&at=\d+/, ""), language)}">${isRun ? words.play : words.playComparison}</a></figcaption>
+<figcaption><p>${caption.html}</p><a class="play" href="${inPlayground(fromAnswer(address.replace(/&at=\d+/, ""), answer.id), language)}">${isRun ? words.play : words.playComparison}</a></figcaption>
 <picture><source media="${PHONE}" srcset="${path}" ${size(narrow)}><img src="${path}" ${size(wide)} alt="${escapeText(isRun ? caption.text : description)}" ${place === 0 ? 'fetchpriority="high"' : 'loading="lazy"'}></picture>
 </figure>`;
 }
@@ -137,8 +146,11 @@ function stillOf({ kind, id, at, view, address, caption }, { path, wide, narrow,
  */
 const keepingNumbers = (text) => text.replaceAll(/(?<=≤|\d) /g, "\u00a0");
 
-/** @param {Figure} figure @param {Table} table @param {Language} language @param {"above" | "below"} side on which its runs play */
-function tableOf({ id, caption }, { about, headings, rows, cells, notes }, language, side) {
+/**
+ * @param {Answer} answer @param {Figure} figure @param {Table} table @param {Language} language
+ * @param {"above" | "below"} side on which its runs play
+ */
+function tableOf(answer, { id, caption }, { about, headings, rows, cells, notes }, language, side) {
   const words = WORDS[language];
   // Only the current cell shows this mark. A phone has room only for the arrow.
   const mark = `<i class="shown" data-arrow="${side === "above" ? "↑" : "↓"}"><span> · ${words.shown[side]}</span></i>`;
@@ -159,7 +171,7 @@ function tableOf({ id, caption }, { about, headings, rows, cells, notes }, langu
   const remarks = rows
     .filter(([{ details }]) => details?.length)
     .map(([{ text, details }]) => `<b>${escapeText(text)}</b>${words.colon}${escapeText(details.join(" "))}`);
-  const link = `<a href="${inPlayground(`index.html?scenario=${id}`, language)}">${words.openTable}</a>`;
+  const link = `<a href="${inPlayground(fromAnswer(`index.html?scenario=${id}`, answer.id), language)}">${words.openTable}</a>`;
   return `<p class="caption">${caption.html}</p>
 <div class="table">
 <div role="region" tabindex="0" aria-label="${escapeText(caption.lead.text)}"><table class="verdicts">

@@ -5,6 +5,7 @@ import { lastPanic } from "../../../pkg/consensus_playground.js";
 import { callCore, callCoreAsync } from "../../core/engine.js";
 import { isCoreError, reasonWords } from "../../core/errors.js";
 import { addWords } from "../../i18n/i18n.js";
+import { EMBED } from "../../lib/opener.js";
 import { pageSettings } from "../../lib/query.js";
 import { SITE } from "../../lib/root.js";
 import english from "../../locale/en.consistency.js";
@@ -132,11 +133,15 @@ export class FigurePage extends Page {
   /**
    * Returns the URL of a page of the playground with a script, or null in an embed that does not know the playground's
    * site.
-   * @param {string} file @param {string} script
+   * @this {BandsPage}
+   * @param {string} file empty for the playground itself, which gets a way back
+   * @param {string} script
    */
   linkTo(file, script) {
-    if (!this.isEmbedded) return `./${file}${addressOf(script, pageSettings())}`;
-    return SITE && new URL(`./${file}${addressOf(script, `?lang=${this.language}`)}`, SITE).href;
+    const query = new URLSearchParams(this.isEmbedded ? { lang: this.language } : pageSettings());
+    if (file === "") query.set("from", this.isEmbedded ? EMBED : this.kind);
+    const address = `./${file}${addressOf(script, String(query) && `?${query}`)}`;
+    return this.isEmbedded ? SITE && new URL(address, SITE).href : address;
   }
 
   /** Fetches whatever else a figure needs before it is shown. @param {F} _figure */

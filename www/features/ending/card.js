@@ -24,7 +24,7 @@ export function endingCard(app, { card, play, close }) {
     </div>
     <div class="ending-actions">
       ${remedy && button(watch, open(remedy), { look: "primary with-icon" })}
-      ${play && button(app.t("ending.play"), open(play), { look: remedy ? "edge" : "primary" })}
+      ${play && button(app.t("run.play"), open(play), { look: remedy ? "edge" : "primary" })}
       ${answer?.address && html`<a href=${answer.address}>${app.t("ending.read")}</a>`}
     </div>
     ${button(icon("cross"), close, { look: "plain square ending-close", label: app.t("toast.close") })}`;

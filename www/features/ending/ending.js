@@ -8,7 +8,7 @@ import { h } from "../../lib/dom.js";
 import { addStyles } from "../../lib/workers.js";
 import english from "../../locale/en.ending.js";
 import { readingMs } from "../../run/notes.js";
-import { isPlayScenario } from "../../run/subjects.js";
+import { playScenarioOf } from "../../run/subjects.js";
 import { answerAddress } from "../../ui/answer-address.js";
 import { render } from "../../ui/html.js";
 import { endingCard } from "./card.js";
@@ -152,12 +152,10 @@ export class Ending {
   #render() {
     const [app, card] = [this.#app, this.#point?.card];
     const { subject } = this.#scenarios.find(({ id }) => id === app.run.scenarioId) ?? {};
-    const play = this.#scenarios.find(
-      (entry) => entry.subject === subject && !entry.unlisted && isPlayScenario(entry.id),
-    );
+    const play = playScenarioOf(this.#scenarios, subject);
     app.run.setHeadline(card ? headlineOf(card, app.language) : null);
     this.#host.ariaLabel = app.t("ending.label");
-    render(endingCard(app, { card, play: play?.id, close: () => this.close() }), this.#host);
+    render(endingCard(app, { card, play, close: () => this.close() }), this.#host);
     // If the card overflows, make room for the remedy: it matters more than the explanation, which the full answer page
     // has too.
     const text = /** @type {HTMLElement} */ (this.#host.firstElementChild);

@@ -33,7 +33,7 @@ export async function play(figure, { point, ...attributes }) {
   define();
   const player = /** @type {Player} */ (document.createElement(NAME));
   const look = attributes.scenario
-    ? { controls: "watch", "data-bare": "" }
+    ? { controls: "watch", "data-bare": "", "data-answer": document.querySelector("main")?.dataset.answer }
     : { height: innerHeight < COMPARISON_HEIGHT.usual ? String(COMPARISON_HEIGHT.low) : undefined };
   for (const [name, value] of Object.entries({ ...attributes, ...look, loading: "eager" }))
     if (value !== undefined) player.setAttribute(name, value);

@@ -13,6 +13,7 @@ import { viewHistory } from "../../ui/view-history.js";
 import { modules, openFile } from "./open-file.js";
 import { repeatActions } from "./repeat-actions.js";
 import { createSourceButtons } from "./source-buttons.js";
+import { addWayBack } from "./way-back.js";
 
 /** @typedef {import("../../ui/overlay-loader.js").OverlayLoader<typeof import("./overlays.js")>} Overlays */
 
@@ -46,6 +47,7 @@ export async function prepare(app) {
   const hasRun = () => !app.isEmpty && !document.querySelector("#main[inert]");
   toggleOnSpaceAfterClick(document, (control) => hasRun() && toggleFrom(control, app.playback));
   app.on("file", (file) => void openFile(app, file));
+  addWayBack(app);
   createWhyButton(app);
   createSourceButtons(app);
   createDesignsButton(app);

@@ -7,6 +7,7 @@ import { anchorOf, openMenu, standBelow } from "../../ui/popover.js";
 import { openBranchMenu } from "./branch-menu.js";
 import { askAsClient } from "./key-commands.js";
 import { gallery, newRun } from "./dialogs.js";
+import { isFreePlay, openFreePlay } from "./free-play.js";
 
 /**
  * @param {import("../../run/app.js").App} app
@@ -38,6 +39,7 @@ export function openRunMenu(app, button, controls, onError) {
         icon: "restart",
         run: () => void startAgain(app),
       },
+    !isFreePlay(app) && { label: app.t("run.play"), icon: "play", run: () => void openFreePlay(app) },
     { label: app.t("run.narrated"), icon: "book", run: () => void gallery(app, button, onError, { atSubject: true }) },
     { label: app.t("gallery.new"), icon: "plus", run: () => void newRun(app, onError) },
   ].filter((row) => row !== false);

@@ -7,11 +7,12 @@ import { fetchAhead, fetchMore, fetchPart } from "../../core/engine.js";
 import { isCoreError } from "../../core/errors.js";
 import { shortLink } from "../../core/short-link.js";
 import { attachTranslator } from "../../i18n/i18n.js";
+import { openerName } from "../../lib/opener.js";
 import { isPlainAddress, pageSettings } from "../../lib/query.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
 
 /** @typedef {import("../../run/app.js").App} App */
-/** @typedef {{work?: string, plays?: boolean}} State kept by the browser beside an address; `work` names a saved run */
+/** @typedef {{work?: string, plays?: boolean, from?: string}} State kept by the browser beside an address; `work` names a saved run */
 
 export const DEFAULT_SCENARIO = "raft/who-leads";
 /** Browsers refuse more than about three changes a second. */
@@ -136,7 +137,7 @@ export function followAddress(app, overlays, onError, hasShownGallery) {
     if (timer || !run.frame || run.isDirty || showsPreview) return;
     const named = panels.why?.original ?? { ...run, work: app.savedRuns.name };
     /** @type {State} */
-    const state = { work: named.isModified ? named.work : "", plays: playback.playing };
+    const state = { work: named.isModified ? named.work : "", plays: playback.playing, from: opener };
     try {
       (app.views ?? history)[isNew || (isOriginal && !panels.why) ? "pushState" : "replaceState"](
         state,
@@ -212,5 +213,6 @@ export function followAddress(app, overlays, onError, hasShownGallery) {
   for (const type of ["popstate", "hashchange"])
     addEventListener(type, (event) => app.views?.takes(event) || navigate());
   keepStateOverReload();
+  const opener = openerName();
   return navigate();
 }

@@ -15,7 +15,8 @@ export function showActions(controls, row, design) {
   const hadPointer = row.matches(":hover");
   const groups = app.run.frame.nodes.map((_, node) => nodeGroup(controls, design, node));
   row.ariaLabel = app.t("design.actions");
-  fill(row, h("span", null, app.t(groups.some(Boolean) ? "design.take" : "design.none")), groups);
+  const kind = groups.some(Boolean) ? "take" : "none";
+  fill(row, h("span", { class: `design-${kind}` }, app.t(`design.${kind}`)), groups);
   if (row.offsetHeight > 0) row.style.minHeight = `${row.offsetHeight}px`;
   if (hadPointer) stage.setFocus({ hover: null });
   if (!hadFocus) return;

@@ -104,6 +104,7 @@ class DesignBar {
     if (lasso) this.#whenChanged(loop, lasso, () => showLoop(app, loop, lasso));
     loop.classList.toggle("is-looping", isLooping);
     actions.classList.toggle("invites", !frame.next && frame.messages.length === 0);
+    actions.classList.toggle("is-recorded", frame.cursor.index < frame.cursor.length);
     const offered = [design.actions, design.initial, design.roles, descriptor.commands];
     this.#whenChanged(actions, offered, () => showActions(this.controls, actions, design));
     this.#whenChanged(output, design, () => showOutput(app, output, design));
