@@ -9,6 +9,7 @@ import { STILL, browser, hold, open, pressPlay, server, showPanel, stepBack, tit
 useBrowser();
 
 const LOST = "primary_backup/lost-when-asynchronous";
+const SLOW_READER = "written/cache-slow-reader";
 const PAGE = "q/lost-write-on-failover.html";
 const CACHE_PAGE = "q/update-or-delete-cache.html";
 const EXAMPLE_CELL = "✗ Update, then delete · A slow reader";
@@ -269,11 +270,41 @@ test("a timed run without an answer ends with its own description and free play"
   await page.close();
 });
 
-test("a violation keeps its card, which links to the answer and is followed by the ending", async () => {
-  const page = await playToEnd("?scenario=raft/committed-by-one");
-  await page.locator("#card .card-answer").waitFor();
+test("a run that ends in a violation shows its remedy at once, and Escape leaves no card", async () => {
+  for (const settings of [{ viewport: { width: 1280, height: 720 } }, PHONE]) {
+    const page = await playToEnd(`?scenario=${SLOW_READER}`, settings);
+    const { y, height } = await page.getByRole("button", { name: "Watch it with the remedy" }).boundingBox();
+    assert.ok(y + height <= (await page.locator("#bar").boundingBox()).y);
+    assert.ok(await page.locator("#card").isHidden());
+    await page.locator("#card[role=region]").waitFor({ state: "attached" });
+    await page.keyboard.press("Escape");
+    await idle(page);
+    assert.equal(await page.locator(":is(#card, #ending):visible").count(), 0);
+    await page.close();
+  }
+});
+
+test("the closing card links to the question that led to its run, from an answer and from the search", async () => {
+  const linked = (page) => page.locator("#ending").getByRole("link").getAttribute("href");
+  for (const name of ["update-or-delete-cache", "stale-cache"]) {
+    const page = await playToEnd(`?scenario=${SLOW_READER}&from=q/${name}`);
+    assert.ok((await linked(page)).endsWith(`q/${name}.html`), name);
+    await page.close();
+  }
+  const { page } = await visit("?gallery", STILL);
+  await page.locator(".gallery-search").fill("Why does my cache keep an old value?");
+  await page.locator(`[data-result="${SLOW_READER}"]`).dispatchEvent("click");
+  await page.waitForURL(/cache-slow-reader/);
+  await finish(page);
+  assert.ok((await linked(page)).endsWith("q/stale-cache.html"));
+  await page.close();
+});
+
+test("without an answer, a violation at the last step keeps its card, and the ending follows", async () => {
+  const page = await playToEnd("?scenario=raft/two-votes-in-a-term");
+  await page.locator("#card").waitFor();
   assert.ok(await page.locator("#ending").isHidden());
-  await page.locator("#card .card-end button").first().click();
+  await page.getByRole("button", { name: "Go on anyway" }).click();
   await page.locator("#ending").waitFor();
   await page.locator("#card").waitFor({ state: "hidden" });
   await page.close();
@@ -288,8 +319,8 @@ test("a link to a violation names no cause until the code that finds the rule ha
   await page.locator("#card[role=region]").waitFor({ state: "attached" });
   await stepBack(page);
   await page.keyboard.press("ArrowRight");
-  await card.getByText("What happened").waitFor();
-  assert.doesNotMatch(await card.innerText(), /rule was switched off|module/);
+  await card.getByText("This must always hold").waitFor();
+  assert.doesNotMatch(await card.innerText(), /rule was off/);
   code.release();
   await card.getByText("A write deletes the cached value").waitFor();
   await page.close();

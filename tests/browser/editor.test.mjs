@@ -72,11 +72,11 @@ test("from the landing page to a changed rule, its broken promise and a link, an
   await page.locator("#side[hidden]").waitFor({ state: "attached" });
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await card.waitFor();
-  assert.match(await card.innerText(), /No two nodes lead in the same term.*have both won term 1/s);
-  assert.match(await card.innerText(), /The protocol ran as written/);
+  assert.match(await card.innerText(), /No two nodes lead in the same term/);
+  assert.match(await page.locator("#sentence").innerText(), /have both won term 1/);
   const broken = await state(page);
   assert.ok(broken.index <= 6, `${broken.index} steps`);
-  await card.getByRole("button", { name: "Share this step" }).click();
+  await page.locator("#share").click();
   const link = await linkOf(page);
   calm();
 
@@ -118,8 +118,8 @@ test("on a phone one reads, changes a number, switches a rule off and breaks a p
   await page.getByRole("button", { name: "Play", exact: true }).tap();
   const card = page.locator("#card:not([hidden])");
   await card.waitFor();
-  assert.match(await card.innerText(), /The rule that was switched off\s+A node votes once a term/);
-  await card.getByRole("button", { name: "Share this step" }).tap();
+  assert.match(await card.innerText(), /This rule was off: A node votes once a term/);
+  await page.locator("#share").tap();
   assert.match(await linkOf(page), /#v1\./);
   calm();
   await page.close();

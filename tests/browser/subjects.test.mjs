@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { seek } from "./internals.mjs";
-import { browser, open, openGallery, openNewRun, server, useBrowser } from "./lib.mjs";
+import { browser, open, openGallery, openNewRun, server, showPanel, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -34,12 +34,10 @@ test("a note is past once its step is left, a violation is a sentence, and a new
   await caption.getByText(/^Note at step 24: n2 crashes\./).waitFor();
 
   await seek(page, 27);
-  await caption.getByText(/^Invariant violated: .* This fails at n2 and n3\.$/).waitFor();
-  const card = page.locator("#card");
-  assert.match(await card.innerText(), /the new leader n3 does not have it/);
-  assert.doesNotMatch(await card.innerText(), /[[(]/);
-  await card.getByText("The nodes’ variables").click();
-  assert.match(await card.innerText(), /n3: epoch 3, role leader, log \[\]/);
+  await page.locator("#card").waitFor();
+  assert.match(await caption.innerText(), /the new leader n3 does not have it/);
+  assert.doesNotMatch(await caption.innerText(), /[[(]/);
+  await (await showPanel(page, "checks")).getByText(/n3: epoch 3, role leader, log \[\]/).waitFor();
 
   await openNewRun(page);
   await page.getByRole("radio", { name: "PBFT" }).check();

@@ -19,6 +19,8 @@ async function screenshot(page, name) {
   if (process.env.SCREENSHOTS) await page.screenshot({ path: `${process.env.SCREENSHOTS}/task-${name}.png` });
 }
 
+const headline = (page) => page.locator("#sentence").innerText();
+
 /** The card that stands beside the stage, and is no wider than the page. */
 async function card(page) {
   const found = page.locator("#card:not([hidden])");
@@ -70,12 +72,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     }
     assert.equal(await step(), "7");
     const broken = await card(page);
-    assert.match(
-      await broken.innerText(),
-      /An entry committed in one term is in the logs of the leaders of all later terms/,
-    );
-    assert.match(await broken.innerText(), /n5 leads term 5 without “T2 put x 2”/);
-    assert.match(await broken.innerText(), /A leader counts replicas only for entries of its own term.*step 61/s);
+    assert.match(await broken.innerText(), /A leader counts replicas only for entries of its own term/);
     await screenshot(page, `broken-${screen}`);
     await broken.getByRole("button", { name: "Replay with the rule on" }).click();
     const kept = page.locator("#card.kept");
@@ -123,8 +120,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     await page.getByRole("button", { name: /^Client A: .*put x new.* ok/ }).waitFor();
     await ask(page, "get", "", first);
     const broken = await card(page);
-    assert.match(await broken.innerText(), /had been acknowledged before the request was sent/);
-    assert.match(await broken.innerText(), /Client A sent “put x new” and got the answer “ok”/);
+    assert.match(await headline(page), /had been acknowledged before the request was sent/);
     await screenshot(page, `stale-${screen}`);
     await broken.getByRole("button", { name: "Go on anyway" }).click();
     await page.getByRole("button", { name: "Pause", exact: true }).click();
@@ -201,15 +197,16 @@ for (const [screen, options] of Object.entries(SCREENS)) {
         .waitFor();
     }
     const broken = await card(page);
-    assert.match(await broken.innerText(), /only 1 of 3 disks hold it/);
-    assert.match(await broken.innerText(), /The rule that was switched off\s+.*on (the|its) disk/s);
+    assert.match(await headline(page), /only 1 of 3 disks hold it/);
+    assert.match(await broken.innerText(), /This rule was off: .*on (the|its) disk/s);
     await screenshot(page, `lost-${screen}`);
 
     // The address follows a moment later.
     const link = await page.evaluate(() => probe.link());
     await page.waitForFunction((link) => location.hash === `#${link}`, link);
     const { page: other, calm: otherCalm } = await open(browser, page.url(), "", options);
-    assert.match(await (await card(other)).innerText(), /only 1 of 3 disks hold it/);
+    await card(other);
+    assert.match(await headline(other), /only 1 of 3 disks hold it/);
     otherCalm();
     await other.close();
     calm();

@@ -87,7 +87,7 @@ test("the card leads to the picture, a step to its escape, and a button back @sh
   await press(page, "Back to Why");
   await press(page.locator("#why"), /^Close$/);
   await page.locator("#card").waitFor();
-  await headline(page, /^Invariant/);
+  await headline(page, runs[0].reason);
   calm();
   await page.close();
 });
@@ -291,7 +291,8 @@ test("the Checks panel says when no handler has tested the invariants", async ()
 test("a card names no crash in a run without one", async () => {
   const { page, calm } = await visit(sweepLink("gossip", "tie-broken-by-node", 1));
   await seekEnd(page);
-  await page.getByText("With this rule on from the start").waitFor();
+  await page.getByRole("button", { name: "Replay with the rule on" }).waitFor();
+  assert.doesNotMatch(await page.locator("#card").innerText(), /crash/);
   calm();
   await page.close();
 });

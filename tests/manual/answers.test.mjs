@@ -94,8 +94,8 @@ test("a mistake in the format says where it is and what was expected", async () 
 
 test("every declared decisive step has a note, and no answer declares another @short", () => {
   const endings = JSON.parse(read("pkg/endings.json"));
-  assert.equal(new Set(endings.map(({ run }) => run)).size, endings.length);
   for (const { run, at } of endings.filter(({ card }) => !card)) {
+    assert.equal(endings.filter((ending) => ending.run === run).length, 1, run);
     const playground = openPlayground(run);
     playground.seek(0, at);
     assert.equal(playground.note()?.index, at, run);

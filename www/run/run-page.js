@@ -18,7 +18,7 @@ import { UndoStack } from "./undo.js";
  * @property {void} title
  * @property {{property: string}} why the user asks why a property is violated; empty for the first violation
  * @property {void} headline
- * @property {void} dismiss the user has closed the card of a violation
+ * @property {void} dismiss the user has closed the card of a violation, or the closing card that stood for it
  * @property {string} line a setup line was changed; empty if a change was taken back
  * @property {void} saved the run has a new recovery point, and a name if it is the user's own
  * @property {void} address it was written by the history of views

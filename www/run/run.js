@@ -47,11 +47,6 @@ export class Run extends Simulation {
   headline = null;
   /** While the closing card is open, the number of steps that were played. @type {number | null} */
   endedAfter = null;
-  /**
-   * The answer page that features this run; null until one is known.
-   * @type {{question: string, address: string} | null}
-   */
-  answer = null;
   /** How the run that was opened fails, if no card says so. @type {Failure | null} */
   failure = null;
   /**
@@ -403,12 +398,6 @@ export class Run extends Simulation {
   setEnded(steps) {
     this.endedAfter = steps;
     this.page.emit("play");
-  }
-
-  /** @param {Run["answer"]} answer */
-  setAnswer(answer) {
-    this.answer = answer;
-    this.page.changed();
   }
 
   // ---- recovery

@@ -89,15 +89,17 @@ function manualPages() {
 }
 
 /**
- * The closing card of each run that an answer shows. If several answers show a run, the card is that of the answer in
- * which the run's figure comes first, and among those of the earliest answer.
+ * The closing card of each answer for each of its runs. A run's first card is its default: that of the answer in which
+ * the run's figure comes first, and among those of the earliest answer.
  * @param {Answer[]} answers
  * @returns {import("../../www/features/ending/ending.js").Point[]}
  */
 function endingsOf(answers) {
   const shown = answers.flatMap((answer) => answer.en.figures.map((figure, place) => ({ answer, figure, place })));
   const runs = shown.filter(({ figure }) => figure.kind === "run").toSorted((one, other) => one.place - other.place);
-  const chosen = runs.filter(({ figure }, index) => runs.findIndex((it) => it.figure.id === figure.id) === index);
+  const chosen = runs.filter(
+    (one) => one === runs.find(({ answer, figure }) => answer === one.answer && figure.id === one.figure.id),
+  );
   return chosen.map(({ answer, figure, place }) => {
     const remedy = answer.en.figures.findIndex(({ role, kind }) => role === "remedy" && kind === "run");
     const hasRemedy = figure.role === "problem" && remedy >= 0 && answer.en.figures[remedy].id !== figure.id;

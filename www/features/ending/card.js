@@ -1,6 +1,7 @@
 // The closing card of a narrated run.
 
 import { pick } from "../../i18n/i18n.js";
+import { answerAddress } from "../../ui/answer-address.js";
 import { button, icon } from "../../ui/components.js";
 import { html } from "../../ui/html.js";
 
@@ -9,7 +10,8 @@ import { html } from "../../ui/html.js";
  * @param {{card?: import("./ending.js").Card, play?: string, close: () => void}} content `play` is the run for free play
  */
 export function endingCard(app, { card, play, close }) {
-  const { about, answer } = app.run;
+  const { about } = app.run;
+  const address = card && answerAddress(card.answer, app.language);
   const say = (/** @type {import("../../core/types.js").Words | undefined} */ words) => pick(app.language, words);
   const open = (/** @type {string} */ id) => () => app.run.openScenario(id).catch((error) => app.reportError(error));
   const { remedy, advice } = card ?? {};
@@ -25,7 +27,7 @@ export function endingCard(app, { card, play, close }) {
     <div class="ending-actions">
       ${remedy && button(watch, open(remedy), { look: "primary with-icon" })}
       ${play && button(app.t("run.play"), open(play), { look: remedy ? "edge" : "primary" })}
-      ${answer?.address && html`<a href=${answer.address}>${app.t("ending.read")}</a>`}
+      ${address && html`<a href=${address}>${app.t("ending.read")}</a>`}
     </div>
     ${button(icon("cross"), close, { look: "plain square ending-close", label: app.t("toast.close") })}`;
 }

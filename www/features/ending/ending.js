@@ -9,7 +9,6 @@ import { addStyles } from "../../lib/workers.js";
 import english from "../../locale/en.ending.js";
 import { readingMs } from "../../run/notes.js";
 import { playScenarioOf } from "../../run/subjects.js";
-import { answerAddress } from "../../ui/answer-address.js";
 import { render } from "../../ui/html.js";
 import { endingCard } from "./card.js";
 
@@ -75,26 +74,21 @@ export class Ending {
     this.#scenarios = scenarios;
     violationCard.after(this.#host);
     app.on("refresh", () => (this.#isAtStep ? this.#hideTrack() : this.close()));
-    app.on(["act", "panel"], () => this.close());
-    app.on("open", () => {
-      this.close();
-      this.#offerAnswer();
-    });
+    app.on(["act", "panel", "open"], () => this.close());
     app.on("play", () => app.playback.playing && this.#onPlay());
-    app.on("language", () => {
-      this.#offerAnswer();
-      if (this.#isShown) this.#render();
-    });
+    app.on("language", () => this.#isShown && this.#render());
     app.on("dismiss", () => this.#isAtStep && this.#show());
     addEventListener("keydown", ({ key, defaultPrevented, target }) => {
       const isInDialog = target instanceof Element && target.closest("dialog, [popover]");
-      if (key === "Escape" && !defaultPrevented && !isInDialog) this.close();
+      if (key === "Escape" && !defaultPrevented && !isInDialog) this.#dismiss();
     });
-    this.#offerAnswer();
   }
 
+  /** If several answers show the run, the one that the user came from is preferred. */
   get #point() {
-    return this.#points.find(({ run }) => run === this.#app.run.scenarioId);
+    const { run, askedAnswer } = this.#app;
+    const own = this.#points.filter((point) => point.run === run.scenarioId);
+    return own.find(({ card }) => card?.answer === askedAnswer) ?? own.at(0);
   }
 
   get #isShown() {
@@ -106,23 +100,16 @@ export class Ending {
     return this.#step?.branch === branch && this.#step.index === index && !this.#app.run.isModified;
   }
 
-  /** Passes the question and the address of this run's answer page to the violation card, which links to it. */
-  #offerAnswer() {
-    const [app, card] = [this.#app, this.#point?.card];
-    const offer = card && {
-      question: pick(app.language, card.question),
-      address: answerAddress(card.answer, app.language),
-    };
-    app.run.setAnswer(offer ?? null);
-  }
-
   /** Shows the ending once the last caption has been read. @param {Cursor} cursor @param {number} length of the run */
   begin({ branch, index }, length) {
     const app = this.#app;
     [this.#step, this.#length] = [{ branch, index }, length];
     if (!this.#isAtStep || app.playback.playing) return this.close();
-    // The card of a violation comes first, until it is dismissed.
-    if (app.run.frame.last.violated.length > 0) return;
+    if (app.run.frame.last.violated.length > 0) {
+      // An answer's card has the remedy. Without one, the card of the violation comes first, until it is dismissed.
+      if (this.#point?.card) this.#show();
+      return;
+    }
     const { note } = app.run;
     const waitMs = note?.index === index ? readingMs(app.words(note), app.language) : LAST_STEP_MS;
     this.#timer = setTimeout(() => this.#show(), waitMs / Math.max(1, app.playback.speed));
@@ -155,7 +142,7 @@ export class Ending {
     const play = playScenarioOf(this.#scenarios, subject);
     app.run.setHeadline(card ? headlineOf(card, app.language) : null);
     this.#host.ariaLabel = app.t("ending.label");
-    render(endingCard(app, { card, play, close: () => this.close() }), this.#host);
+    render(endingCard(app, { card, play, close: () => this.#dismiss() }), this.#host);
     // If the card overflows, make room for the remedy: it matters more than the explanation, which the full answer page
     // has too.
     const text = /** @type {HTMLElement} */ (this.#host.firstElementChild);
@@ -172,6 +159,13 @@ export class Ending {
       playback.seek(step.branch, 0);
       playback.play();
     });
+  }
+
+  /** Closes the card at the user's request, so that the card of a violation does not take its place. */
+  #dismiss() {
+    const wasShown = this.#isShown;
+    this.close();
+    if (wasShown) this.#app.emit("dismiss");
   }
 
   close() {

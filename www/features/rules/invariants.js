@@ -20,6 +20,12 @@ const ICONS = { ok: "check", bad: "cross", pending: "more" };
 export function create(host, app) {
   const goTo = (/** @type {number} */ index) =>
     button(app.t("checks.go"), () => app.playback.seek(app.run.frame.cursor.branch, index));
+  const toCode = (/** @type {number} */ index) =>
+    app.run.hasSource &&
+    button(app.t("card.code"), () => {
+      app.playback.seek(app.run.frame.cursor.branch, index);
+      app.panels.show("code", { at: "invariant" });
+    });
   /** @param {keyof typeof ICONS} state @param {unknown} content */
   const row = (state, content) =>
     html`<li class=${state}><span class="mark">${icon(ICONS[state])}</span><div>${content}</div></li>`;
@@ -32,7 +38,7 @@ export function create(host, app) {
     const content = html`
       <p class="state"><b>${plain(id, app.run.descriptor)}</b> · ${state}</p>
       <p>${text}</p>
-      ${violated && html`<p class="why">${app.withNames(violated.why)}</p>${buttons(whyButton(app, id), goTo(violated.index))}`}
+      ${violated && html`<p class="why">${app.withNames(violated.why)}</p>${buttons(whyButton(app, id), goTo(violated.index), toCode(violated.index))}`}
       ${quiet(source)}`;
     return row(violated ? "bad" : "ok", content);
   }

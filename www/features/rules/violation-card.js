@@ -1,6 +1,5 @@
-// The card of a violation: the invariant, what happened, and the rule that would have prevented it. It stays until it
-// is dismissed, and returns whenever the run is at that step again. After the run has been replayed with the rule on,
-// it says that the invariant holds.
+// The card of a violation. It stays until it is dismissed, and returns whenever the run is at that step again. After
+// the run has been replayed with the rule on, it says that the invariant holds.
 
 import { fetchMore, isMoreThere } from "../../core/engine.js";
 import { render } from "../../ui/html.js";
@@ -44,14 +43,28 @@ export class ViolationCard {
       // The next run may have another violation at the same step.
       this.#shown &&= "outdated";
     });
+    app.on("dismiss", () => this.#hide());
+    // In the capture phase, a panel that the same key closes still covers the card.
+    document.addEventListener("keydown", (event) => this.#onKey(event), { capture: true });
     fetchMore().then(update, update);
+  }
+
+  /** @param {KeyboardEvent} event */
+  #onKey({ key, defaultPrevented, target }) {
+    const isInDialog = target instanceof Element && target.closest("dialog");
+    if (key === "Escape" && !defaultPrevented && !isInDialog && this.host.offsetHeight > 0) this.#hide();
+  }
+
+  #hide() {
+    if (this.host.contains(document.activeElement)) document.getElementById("bar")?.focus();
+    if (this.#isReplayed) this.#replay = null;
+    this.#dismissed = this.#step;
+    this.#update();
   }
 
   /** @param {boolean} plays whether the run continues */
   dismiss(plays) {
     const { app } = this;
-    this.#dismissed = this.#step;
-    this.#update();
     app.emit("dismiss");
     // At the end of a manual run, playing would change the run.
     if (plays && !app.run.isAtManualEnd && !app.run.endedAfter) app.playback.play();
@@ -72,12 +85,6 @@ export class ViolationCard {
       this.#replay = { playground, branch: frame.cursor.branch, until, violation, back: { branch, index } };
       app.playback.play();
     });
-  }
-
-  /** @param {boolean} plays whether the run continues */
-  endReplay(plays) {
-    this.#replay = null;
-    this.dismiss(plays);
   }
 
   get #step() {
@@ -101,10 +108,11 @@ export class ViolationCard {
     const isViolated = app.run.frame.last.violated.length > 0 && app.lesson.revealedUntil === Infinity;
     const isHidden = app.playback.playing || this.#dismissed || app.run.endedAfter;
     const kind = isHidden ? "" : isViolated ? "violated" : this.#isReplayed ? "holds" : "";
-    const key = kind && `${kind} ${this.#step} ${app.language} ${app.run.answer?.address} ${isMoreThere()}`;
+    const key = kind && `${kind} ${this.#step} ${app.language} ${isMoreThere()}`;
     if (key === this.#shown) return;
     this.#shown = key;
     this.host.hidden = kind === "";
+    this.host.parentElement?.classList.toggle("has-card", kind !== "");
     if (kind === "violated") this.#showViolation(lastViolation(app));
     else if (kind === "holds" && this.#replay) this.#showHolds(this.#replay);
     else if (!app.run.endedAfter) app.run.setHeadline(null);
@@ -113,10 +121,8 @@ export class ViolationCard {
   /** @param {Violation} violation */
   #showViolation(violation) {
     const { app, host } = this;
-    const { account, why } = violation;
     if (CLOSED_PANELS.includes(app.panels.current)) app.panels.show("");
-    const words = account ? app.t("card.account", { account }) : app.t("card.broken", { why });
-    app.run.setHeadline({ words, mood: "bad" });
+    app.run.setHeadline({ words: violation.headline, mood: "bad" });
     host.className = "card";
     host.setAttribute("aria-label", app.t("card.label"));
     render(violatedView(this, violation), host);

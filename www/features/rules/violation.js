@@ -15,7 +15,7 @@ import { rulesOff } from "../../run/rules-off.js";
  * @typedef {{rule: string, from: number, at: number | null}} Prevention
  */
 /**
- * @typedef {{id: string, invariant: string, why: string, state: string, account: string, rule: Descriptor["rules"][number] | undefined,
+ * @typedef {{id: string, invariant: string, headline: string, rule: Descriptor["rules"][number] | undefined,
  *   prevention: Prevention | undefined, formulas: Formula[]}} Violation `formulas` are those that fail, if no rule was off
  */
 
@@ -45,7 +45,6 @@ export function invariantsOf({ run: { descriptor, frame } }) {
 export function lastViolation(app) {
   const { frame, descriptor, playground } = app.run;
   const [{ id, text: invariant, violated }] = invariantsOf(app).filter((one) => frame.last.violated.includes(one.id));
-  const { why, state } = reasonOf(app, violated);
   /** @type {Prevention | undefined} */
   const prevention = isMoreThere() ? playground.preventions(id)[0] : undefined;
   const off = rulesOff(app.run).map((rule) => rule.id);
@@ -54,5 +53,16 @@ export function lastViolation(app) {
   );
   const formulas =
     rule || !isMoreThere() ? [] : playground.formulas().filter((/** @type {Formula} */ { holds }) => !holds);
-  return { id, invariant, why, state, account: accountOf(app, violated), rule, prevention, formulas };
+  return { id, invariant, headline: headlineOf(app, violated), rule, prevention, formulas };
+}
+
+/** Says what happened. @param {App} app @param {Invariant["violated"]} violated */
+function headlineOf(app, violated) {
+  const account = accountOf(app, violated);
+  if (account) return app.t("card.account", { account });
+  const { why, state } = reasonOf(app, violated);
+  const { note, cursor } = app.run.frame;
+  // The author's note says more than a list of variables, or than the reason of a module.
+  const isNoted = (state || runsModule(app)) && note?.index === cursor.index && !app.run.isModified;
+  return (isNoted && app.words(note)) || why;
 }

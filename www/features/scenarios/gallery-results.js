@@ -3,6 +3,7 @@
 import { pick } from "../../i18n/i18n.js";
 import { details, icon, link } from "../../ui/components.js";
 import { html, keyed } from "../../ui/html.js";
+import { nameOf } from "./catalogue.js";
 import { addressOf, opener, subjectTile } from "./gallery-rows.js";
 
 /** @import { Entry } from "./catalogue.js" @import { Results } from "./finder.js" @import { Gallery } from "./gallery.js" */
@@ -29,10 +30,15 @@ export function resultsView(gallery, { answers, subjects, runs, best, isLoose, u
     const subject = gallery.subjectNamed(entry.subject);
     return subject && subjectTile(gallery, subject, lookOf(entry));
   });
+  const open = (/** @type {Entry} */ entry) => {
+    const asked = answers.find((answer) => answer.runs?.includes(entry.id));
+    if (asked) app.setAskedAnswer(nameOf(asked));
+    return opener(gallery, entry)();
+  };
   const runRows = runs.map(
     (entry) => html`
       <button type="button" class="run-hit ${lookOf(entry)}" data-result=${entry.id} title=${pick(app.language, entry.about)}
-        @click=${gallery.leaving(opener(gallery, entry))}>
+        @click=${gallery.leaving(() => open(entry))}>
         ${icon("play", 12)}<span>${pick(app.language, entry.title)} ${kindOf(entry)}
         <small>${pick(app.language, gallery.subjectNamed(entry.subject)?.name)}</small></span>
       </button>`,

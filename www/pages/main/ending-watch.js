@@ -20,13 +20,16 @@ export function watchEndings(violationCard, app) {
     // Goals, tables and lessons have endings of their own.
     const isOwn = run.isModified || hasGoals || figure.isTable || playback.loop || app.lesson.id;
     if (kind !== "play" || !run.scenarioId || !note || isOwn) return;
-    const hasEnded = former !== null && former.cursor.index < length && cursor.index >= length && !app.panels.current;
-    if (hasEnded) playback.pause();
+    if (former === null || former.cursor.index >= length || cursor.index < length || app.panels.current) return;
+    playback.pause();
+    // The closing card may stand for that of a violation, which therefore waits, and is not replaced under the pointer.
+    if (last.violated.length > 0) run.setEnded(length);
     // The run is complete without its card, so a failed download is not reported.
-    if (hasEnded || last.violated.length > 0)
-      load().then(
-        (ending) => hasEnded && ending.begin(cursor, length),
-        () => (loading = undefined),
-      );
+    void load()
+      .catch(() => (loading = undefined))
+      .then((ending) => {
+        run.setEnded(null);
+        ending?.begin(cursor, length);
+      });
   });
 }
