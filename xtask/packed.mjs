@@ -56,7 +56,7 @@ const page = read("index.html").replace(/ *<div id="poster">[^]*?(?= *<\/main>)/
   comparison = read("compare.html"),
   figure = read("consistency.html");
 /** Extracts a page's body, without the leading advice to start a server, which the single file does not need. */
-const body = (html) => /<\/fieldset>([^]*?)\s*(?:<noscript|<script)/.exec(html)[1];
+const body = (html) => /<\/fieldset>([^]*?)\s*<script/.exec(html.replace(/ *<noscript>.*\n/, ""))[1];
 const className = (html) => /<body class="([^"]*)"/.exec(html)?.[1] ?? "";
 const head = /<head>([^]*?)<\/head>/
   .exec(page)[1]
@@ -76,7 +76,7 @@ ${notice()}
   <style data-view="comparison figure">${inside(await whole("www/pages/consistency/main.css"), "style")}</style>
 </head>
 <body>
-  ${/<noscript>.*<\/noscript>/.exec(page)[0]}
+  ${/<noscript>.*<\/noscript>/.exec(comparison)[0]}
   <template id="page" class="${className(page)}">${body(page)}
   </template>
   <template id="comparison" class="${className(comparison)}">${body(comparison)}

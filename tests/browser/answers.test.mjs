@@ -80,6 +80,20 @@ test("the search is fetched at the first letter", async () => {
   await page.close();
 });
 
+test("without scripts the landing page says so at its top, and leads to the answers in both languages", async () => {
+  for (const [name, path] of [
+    ["The answers to common questions", "q/index.html"],
+    ["常见问题的解答", "q/index.zh.html"],
+  ]) {
+    const { page } = await visit("", { ...PHONE, javaScriptEnabled: false });
+    const link = page.getByRole("link", { name });
+    assert.ok((await link.boundingBox()).y < 200);
+    await link.click();
+    await page.waitForURL(server.address + path);
+    await page.close();
+  }
+});
+
 test("without scripts an answer is complete, and a ✗ leads to its picture", async () => {
   const { page } = await visit("q/synchronous-or-asynchronous.html", { javaScriptEnabled: false });
   assert.ok((await page.locator("img").first().boundingBox()).height > 200);

@@ -214,6 +214,46 @@ test("a first visit fetches and keeps only what it uses, and so does the next ve
   await context.close();
 });
 
+test("an answer that was opened works offline, also as the first page of a visit and after an update", async () => {
+  const context = await browser.newContext(STILL);
+  const page = await context.newPage();
+  const [first, second] = ["lost-write-on-failover", "stale-cache.zh"].map((name) => `${origin}/read/q/${name}.html`);
+  const pictures = () => page.locator("img").evaluateAll((images) => images.map(({ src }) => src));
+  const areKept = (addresses) =>
+    page.evaluate(async (all) => (await Promise.all(all.map((url) => caches.match(url)))).every(Boolean), addresses);
+  const play = async () => {
+    await page.locator(".play").first().click();
+    await page.locator("figure.live").getByRole("button", { name: "Pause" }).waitFor();
+  };
+  sites.set("/read/", present);
+  await page.goto(first);
+  await play();
+  await idle(page);
+  await kept(page, versionOf(present));
+  await until(page, async () => areKept([first, `${origin}/read/q/page.js`, ...(await pictures())]));
+  await page.goto(`${second}?theme=dark`);
+  await until(page, async () => areKept([second, ...(await pictures())]));
+
+  const next = another(present, "f");
+  const changed = String(present.get("q/stale-cache.zh.html")).replace("<h1>", "<h1>Changed: ");
+  sites.set("/read/", next.set("q/stale-cache.zh.html", Buffer.from(changed)));
+  await page.goto(`${origin}/read/`);
+  await kept(page, versionOf(next));
+  await page.goto(second);
+  await page.getByText("Changed: ").waitFor();
+  // Otherwise the browser's own cache would answer.
+  await (await context.newCDPSession(page)).send("Network.clearBrowserCache");
+  await whileOffline(async () => {
+    await page.reload();
+    await page.getByText("Changed: ").waitFor();
+    await page.goto(first);
+    await page.locator("img").last().scrollIntoViewIfNeeded();
+    await page.locator("img").evaluateAll((images) => Promise.all([images[0].decode(), images.at(-1).decode()]));
+    await play();
+  });
+  await context.close();
+});
+
 test("on request all is kept: the pages, those of scenarios and lessons, and the frame", async () => {
   const context = await browser.newContext(STILL);
   const page = await context.newPage();
@@ -222,7 +262,7 @@ test("on request all is kept: the pages, those of scenarios and lessons, and the
   const more = page.locator("#header [aria-haspopup=dialog]").last();
   const ask = async () => {
     await more.click();
-    await page.getByRole("menuitem", { name: "Keep everything for offline use" }).click();
+    await page.getByRole("menuitem", { name: "Keep all runs for offline use" }).click();
   };
   await more.hover();
   await idle(page);

@@ -223,7 +223,10 @@ test("Share offers the picture as a space-time diagram", async () => {
 test("in Chinese, the variables of a violation keep the notation of their source", async () => {
   const { page } = await open(browser, server.address, "?lang=zh&scenario=written/unclean-election&at=27", LAPTOP);
   const panel = await showPanel(page, "checks");
-  assert.match(await panel.locator(".bad .why").first().textContent(), /committed 1; n3: epoch 3, role leader, log \[\]/);
+  assert.match(
+    await panel.locator(".bad .why").first().textContent(),
+    /committed 1; n3: epoch 3, role leader, log \[\]/,
+  );
   await page.close();
 });
 

@@ -75,7 +75,10 @@ test("raft-rs opens by name, has its licence, and stands beside our Raft", async
 test("the card of the stale read tells its cause, and its search finds the run again", async () => {
   const { page, calm } = await open(browser, server.address, "?scenario=raft-rs/stale-read&at=34", STILL);
   const card = page.locator("#card");
-  await page.locator("#sentence").getByText(/old response confirms n3\.1 again/).waitFor();
+  await page
+    .locator("#sentence")
+    .getByText(/old response confirms n3\.1 again/)
+    .waitFor();
   await press(card, "Find the shortest counterexample");
   await page.getByRole("heading", { name: /^Found/ }).waitFor();
   await page.locator("#name").getByText("With every rule on: stale read").waitFor();

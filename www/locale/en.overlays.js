@@ -120,10 +120,11 @@ export default {
   "view.endPresentation": "End presentation",
   "help.view": "Next picture: figure, circle, space-time diagram",
   "more.page": "This page",
-  "more.offline": "Keep everything for offline use",
-  "more.offlineHint": "About 7 MB. What you have opened is kept anyway.",
+  "more.offline": "Keep all runs for offline use",
+  "more.offlineHint": "About 7 MB. The runs and answers that you have opened are kept anyway.",
   "more.offlineBusy": "Downloading the rest of the playground…",
-  "more.offlineDone": "The whole playground now works offline, except for the manual.",
+  "more.offlineDone":
+    "The playground now works offline, except for the manual and the answers that you have not opened.",
   "more.offlineFailed": "The download was interrupted. Choose the command again to continue.",
 
   "bar.pace": "Messages arrive",

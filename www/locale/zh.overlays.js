@@ -121,10 +121,10 @@ export default {
   "view.endPresentation": "结束演示",
   "help.view": "切换显示方式：协议的图、圆圈、时空图",
   "more.page": "本页面",
-  "more.offline": "保存全部内容以供离线使用",
-  "more.offlineHint": "约 7 MB。打开过的内容总会保留。",
+  "more.offline": "保存全部运行以供离线使用",
+  "more.offlineHint": "约 7 MB。打开过的运行和解答总会保留。",
   "more.offlineBusy": "正在下载演练场的其余部分…",
-  "more.offlineDone": "除手册外，整个演练场现在都能离线使用。",
+  "more.offlineDone": "除手册和还没打开过的解答外，演练场现在都能离线使用。",
   "more.offlineFailed": "下载中断了。再次选择该命令即可继续。",
 
   "bar.pace": "消息送达方式",

@@ -7,6 +7,8 @@ use super::{Files, files_below, page_address};
 use crate::project::Project;
 
 const FOLDER: &str = "q";
+/// The script by which an answer that was opened is kept for offline use.
+const OFFLINE: &str = r#"<script type="module" src="../offline.js"></script>"#;
 
 /// The folder q/ of the site. `pictures` has the previews that xtask/social.mjs drew.
 pub fn files(project: &Project, site: Option<&str>, pictures: Option<&Path>) -> Result<Files> {
@@ -17,7 +19,7 @@ pub fn files(project: &Project, site: Option<&str>, pictures: Option<&Path>) -> 
         if let Some(page) = name.strip_suffix(".html") {
             let own = format!("{page}.png");
             let picture = pictures.map(|folder| folder.join(&own)).filter(|file| file.is_file());
-            let head = tags(page, site, picture.is_some()) + "</head>";
+            let head = format!("{}{OFFLINE}\n</head>", tags(page, site, picture.is_some()));
             content = String::from_utf8(content)?.replacen("</head>", &head, 1).into_bytes();
             if let Some(file) = picture {
                 files.insert(own, project.shell.read_binary_file(file)?);

@@ -16,7 +16,8 @@ async function report() {
   // A browser under test automation may block service workers by returning no registration.
   if (!registration) return;
   // The worker sees later requests itself, but not those made before it took over.
-  const used = [];
+  // An answer loads a picture only when it comes into view, which may be after the connection is lost.
+  const used = [location.href, ...[...document.images].map(({ src }) => src)];
   const tell = () => registration.active?.postMessage(used);
   new PerformanceObserver((list) => {
     used.push(...list.getEntries().map(({ name }) => name));

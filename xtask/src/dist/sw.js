@@ -13,6 +13,9 @@ const CACHE = MINE + VERSION;
 /** The names, without a folder, of offline copies that visitors stored with version 0.1.0. */
 const FORMER = /^consensus-playground-[0-9a-f]{16}$/;
 
+/** The cache of the answers' files. They name no version, so it outlasts every update. */
+const ANSWERS = `consensus-playground-answers ${ROOT.pathname}`;
+
 /** The key of a marker entry, which a cache has if its user has not asked for all files. */
 const PARTIAL = new URL("partial", ROOT);
 /** How long to wait for a newer page from the network before answering with the cached one. */
@@ -65,6 +68,24 @@ const pathOf = (address) =>
  * @param {string} path @returns {number | undefined}
  */
 const lengthOf = (path) => (path.startsWith(`${VERSION}/`) ? FILES[path.slice(VERSION.length + 1)] : undefined);
+
+/** @param {string} path */
+const isOfAnswers = (path) => path.startsWith("q/");
+
+/** @param {string} path @param {Response} response */
+async function keepOfAnswers(path, response) {
+  // A browser refuses a redirected response as the answer to a navigation.
+  if (response.ok && !response.redirected) await (await caches.open(ANSWERS)).put(new URL(path, ROOT), response);
+}
+
+/** Caches the files of answers that a page had fetched before this worker took over. @param {string[]} addresses */
+async function keepOpenedAnswers(addresses) {
+  for (const address of addresses) {
+    const path = pathOf(address);
+    if (isOfAnswers(path) && !(await caches.match(new URL(path, ROOT))))
+      await keepOfAnswers(path, await fetch(address, { cache: "force-cache" }));
+  }
+}
 
 /**
  * Fetches and caches those of the files that are not cached yet.
@@ -128,11 +149,10 @@ let reports = Promise.resolve();
 self.addEventListener("message", (event) => {
   const { data, ports } = event;
   if (data === "all") return event.waitUntil(keepWhole().then((isWhole) => ports[0].postMessage(isWhole)));
-  const used = data.filter(
-    (/** @type {string} */ address) => address.startsWith(ROOT.href) && lengthOf(pathOf(address)),
-  );
+  const own = data.filter((/** @type {string} */ address) => address.startsWith(ROOT.href));
+  const used = own.filter((/** @type {string} */ address) => lengthOf(pathOf(address)));
   // The browser's own cache has these files.
-  reports = reports.then(() => keepAll(used, "force-cache")).catch(() => {});
+  reports = reports.then(() => Promise.allSettled([keepAll(used, "force-cache"), keepOpenedAnswers(own)]));
   return event.waitUntil(reports);
 });
 
@@ -158,9 +178,10 @@ async function answer(event) {
   const path = pathOf(request.url);
   const file = new URL(path, ROOT);
   const kept = (await (await caches.open(CACHE)).match(file)) ?? (await caches.match(file));
-  if (kept && !PAGES.includes(path)) return kept;
+  if (kept && !PAGES.includes(path) && !isOfAnswers(path)) return kept;
   // The browser's own cache may hold an older page than the kept one.
-  const fetched = kept ? fetch(request, { cache: "no-cache" }) : fetch(request);
+  const fetched = kept && PAGES.includes(path) ? fetch(request, { cache: "no-cache" }) : fetch(request);
+  if (isOfAnswers(path)) event.waitUntil(fetched.then((fresh) => keepOfAnswers(path, fresh.clone())).catch(() => {}));
   if (kept) {
     // A fresh page is preferred, because a cached one may need files that were never cached and are no longer on the
     // server.
