@@ -1,6 +1,6 @@
 // From a question to its answer's page, the figures that play in that page, and the endings of narrated runs.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { createRequire } from "node:module";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
@@ -225,6 +225,24 @@ test("answers are accessible and fit a phone, in both themes", async () => {
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, name);
     await page.close();
   }
+});
+
+test("every table of the answers fits a phone's screen", async () => {
+  const pages = readdirSync("q").filter((name) => name.endsWith(".html"));
+  const tables = pages.flatMap((name) => readFileSync(`q/${name}`, "utf8").match(/<table[^]*?<\/table>/g) ?? []);
+  assert.ok(tables.length > 20);
+  const { page } = await visit(CACHE_PAGE);
+  await page.locator(".table").evaluate((first, all) => {
+    first.outerHTML = all.map((table) => `<div class="table"><div>${table}</div></div>`).join("");
+  }, tables);
+  for (const width of [320, 390, 621]) {
+    await page.setViewportSize({ width, height: 844 });
+    const tooWide = await page
+      .locator(".table > div, .table :is(th, td)")
+      .evaluateAll((all) => all.filter((it) => it.scrollWidth > it.clientWidth + 1).map((it) => it.textContent));
+    assert.deepEqual(tooWide, [], `${width} px`);
+  }
+  await page.close();
 });
 
 test("a run ends on its decisive step, and its card leads to the remedy @short", async () => {

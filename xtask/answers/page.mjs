@@ -168,9 +168,6 @@ function tableOf(answer, { id, caption }, { about, headings, rows, cells, notes 
     });
     return `<tr><th scope="row">${content(design)}</th>${own.join("")}</tr>`;
   });
-  const remarks = rows
-    .filter(([{ details }]) => details?.length)
-    .map(([{ text, details }]) => `<b>${escapeText(text)}</b>${words.colon}${escapeText(details.join(" "))}`);
   const link = `<a href="${inPlayground(fromAnswer(`index.html?scenario=${id}`, answer.id), language)}">${words.openTable}</a>`;
   return `<p class="caption">${caption.html}</p>
 <div class="table">
@@ -180,7 +177,6 @@ function tableOf(answer, { id, caption }, { about, headings, rows, cells, notes 
 ${body.join("\n")}
 </tbody>
 </table></div>
-${remarks.length > 0 ? `<p class="remarks">${remarks.join("<br>")}</p>` : ""}
 <p>${[about, notes]
     .filter(Boolean)
     .map(escapeText)

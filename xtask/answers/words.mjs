@@ -12,7 +12,6 @@ export const WORDS = {
   en: {
     tag: "en",
     suffix: "",
-    colon: ": ",
     problem: "The problem",
     remedy: "The remedy",
     systems: "In real systems",
@@ -36,7 +35,6 @@ export const WORDS = {
   zh: {
     tag: "zh-Hans",
     suffix: ".zh",
-    colon: "：",
     problem: "问题所在",
     remedy: "解决办法",
     systems: "真实系统中的对应",
