@@ -2,13 +2,15 @@
 
 /** @import { TableView } from "../../../crates/web/types/design-table.js" */
 /**
- * @typedef {{start: TableView, advance: TableView, scenario: string | null}} Answers
+ * @typedef {{start: TableView, advance: TableView, view: TableView, scenario: string | null}} Answers
  * @typedef {object} Searcher a core that holds one table
  * @property {<Request extends keyof Answers>(request: Request, fields: object, text?: string) => Promise<Answers[Request]>} ask
  * @property {() => void} end
  */
 
 const FIRST_SLICE_STATES = 50;
+/** The limit of a later cell's first slice. Its states may cost far more than those of the cell before. */
+const NEW_CELL_STATES_MAX = 500;
 
 export class TableSource {
   /**
@@ -45,6 +47,8 @@ export class TableSource {
       const opening = (this.#opening = searcher.ask("start", {}, text));
       opening.catch(() => searcher === this.#searcher && this.#endSearcher());
       let [view, states] = [await opening, FIRST_SLICE_STATES];
+      /** The time of an answer without a search. It grows with the table, and a smaller slice does not shorten it. */
+      let viewMs = 0;
       while (ticket === this.#ticket) {
         const present = presentOf(view);
         [this.view, this.isStarting] = [view, false];
@@ -52,9 +56,13 @@ export class TableSource {
         if (view.isDone) break;
         const began = performance.now();
         view = await searcher.ask("advance", { states });
-        states = performance.now() - began < this.sliceMs ? states * 2 : Math.ceil(states / 2);
-        // Start the next cell with a small slice again, because its states may cost far more.
-        if (presentOf(view) !== present) states = FIRST_SLICE_STATES;
+        const tookMs = performance.now() - began;
+        if (ticket === this.#ticket && tookMs - viewMs >= this.sliceMs) viewMs = await timeOfView(searcher);
+        // A slice that ends its cell was cut short, so it does not show that a larger one would fit.
+        const isCellDone = presentOf(view) !== present;
+        if (tookMs - viewMs >= this.sliceMs) states = Math.ceil(states / 2);
+        else if (!isCellDone) states *= 2;
+        if (isCellDone) states = Math.min(states, NEW_CELL_STATES_MAX);
       }
     } catch (error) {
       if (ticket !== this.#ticket) return;
@@ -86,3 +94,10 @@ export class TableSource {
 
 /** @param {TableView} view */
 const presentOf = ({ cells }) => cells.findIndex(({ state }) => state === "searching");
+
+/** @param {Searcher} searcher */
+async function timeOfView(searcher) {
+  const began = performance.now();
+  await searcher.ask("view", {});
+  return performance.now() - began;
+}
