@@ -103,7 +103,7 @@ test("without scripts an answer is complete, and a ✗ leads to its picture", as
   await page.close();
 });
 
-test("an answer fetches no WebAssembly until Play, and its run returns to the decisive step", async () => {
+test("an answer that is only read fetches no WebAssembly, and its run returns to the decisive step", async () => {
   const { page, requests } = await visit(PAGE);
   await page.waitForLoadState("networkidle");
   assert.deepEqual(
@@ -118,6 +118,44 @@ test("an answer fetches no WebAssembly until Play, and its run returns to the de
     element.play();
   });
   await page.waitForFunction(() => document.querySelector("consensus-playground").state.index === 25);
+  await page.close();
+});
+
+test("a pointer or the focus at a figure fetches its engine unseen, so that Play fetches none", async () => {
+  for (const [selector, sign] of [
+    ["picture", "hover"],
+    [".play", "focus"],
+    ["td a", "hover"],
+  ]) {
+    const { page, requests } = await visit(CACHE_PAGE);
+    const engine = page.waitForResponse(/protocol_written\.wasm/);
+    await page.locator(selector).first()[sign]();
+    await engine;
+    await page.locator(".ahead").waitFor({ state: "detached" });
+    assert.equal(await page.locator(".live, [aria-busy]").count(), 0);
+    requests.length = 0;
+    await page.locator(".play").first().dispatchEvent("click");
+    await page.locator(".live").waitFor();
+    assert.deepEqual(
+      requests.filter((url) => /_bg\.wasm|protocol_|subjects|scenarios/.test(url)),
+      [],
+    );
+    await page.close();
+  }
+});
+
+test("Play shows the progress of a slow download over the still picture", async () => {
+  const { page } = await visit(PAGE);
+  const session = await page.context().newCDPSession(page);
+  const line = { offline: false, latency: 0, uploadThroughput: -1 };
+  await session.send("Network.enable");
+  await session.send("Network.emulateNetworkConditions", { ...line, downloadThroughput: 30_000 });
+  await page.locator(".play").first().click();
+  await page.getByRole("progressbar", { name: "Loading" }).waitFor();
+  assert.ok(await page.locator("picture").first().isVisible());
+  await session.send("Network.emulateNetworkConditions", { ...line, downloadThroughput: -1 });
+  await page.locator(".live").waitFor();
+  await page.getByRole("progressbar").waitFor({ state: "hidden" });
   await page.close();
 });
 

@@ -1,4 +1,5 @@
-// Plays a run or a comparison in the place of a figure's picture. The player is fetched at the first use.
+// Plays a run or a comparison in the place of a figure's picture. The player is fetched when the reader shows
+// interest in a figure.
 
 /**
  * The documented interface of the element, as far as this page uses it.
@@ -17,19 +18,17 @@ const COMPARISON_HEIGHT = { usual: 760, low: 660 };
 /** @type {Record<string, number | undefined>} */
 const STEP_KEYS = { ArrowLeft: -1, ArrowRight: 1 };
 
+/** The figures whose files have been asked for. @type {WeakSet<HTMLElement>} */
+const prepared = new WeakSet();
+
 /**
- * The picture stays until the player has drawn its first step.
  * @param {HTMLElement} figure
- * @param {Record<string, string | undefined>} attributes of the element, and the decisive step as `point`
+ * @param {Record<string, string | undefined>} attributes of the element
  */
-export async function play(figure, { point, ...attributes }) {
-  showStill(figure);
+async function createPlayer(figure, attributes) {
   const height = Math.max(HEIGHT_MIN, figure.clientHeight);
-  figure.ariaBusy = "true";
-  const { define, NAME } = await import(ELEMENT).catch((error) => {
-    figure.ariaBusy = null;
-    throw error;
-  });
+  prepared.add(figure);
+  const { define, NAME } = await import(ELEMENT);
   define();
   const player = /** @type {Player} */ (document.createElement(NAME));
   const look = attributes.scenario
@@ -38,6 +37,36 @@ export async function play(figure, { point, ...attributes }) {
   for (const [name, value] of Object.entries({ ...attributes, ...look, loading: "eager" }))
     if (value !== undefined) player.setAttribute(name, value);
   player.style.setProperty("--least-height", `${height}px`);
+  return player;
+}
+
+/**
+ * Fetches what a figure needs to play. Only a player knows which files those are, so an unseen one opens the run, and
+ * leaves them to the next.
+ * @param {HTMLElement} figure
+ */
+export async function prepare(figure) {
+  if (prepared.has(figure)) return;
+  const { point: _, ...attributes } = figure.dataset;
+  const player = await createPlayer(figure, attributes);
+  if (figure.ariaBusy) return;
+  player.className = "ahead";
+  for (const type of ["consensus-ready", "consensus-error"]) player.addEventListener(type, () => player.remove());
+  figure.append(player);
+}
+
+/**
+ * The picture stays until the player has drawn its first step.
+ * @param {HTMLElement} figure
+ * @param {Record<string, string | undefined>} attributes of the element, and the decisive step as `point`
+ */
+export async function play(figure, { point, ...attributes }) {
+  showStill(figure);
+  figure.ariaBusy = "true";
+  const player = await createPlayer(figure, attributes).catch((error) => {
+    figure.ariaBusy = null;
+    throw error;
+  });
   const reveal = () => {
     figure.ariaBusy = null;
     figure.classList.add("live");
@@ -57,7 +86,7 @@ export async function play(figure, { point, ...attributes }) {
   player.addEventListener("consensus-ready", begin, { once: true });
   // A comparison has its own keys.
   if (attributes.scenario) player.addEventListener("keydown", (event) => stepOnArrow(player, event));
-  figure.querySelector(NAME)?.remove();
+  figure.querySelector("consensus-playground")?.remove();
   figure.append(player);
 }
 

@@ -5,7 +5,7 @@ import { isSupported, supplyMissing } from "../../lib/browser.js";
 import { h } from "../../lib/dom.js";
 import { applyTheme, startTheme } from "../../lib/theme.js";
 import { whyUnsupported } from "../../lib/unsupported.js";
-import { play, showStill } from "./live-figure.js";
+import { play, prepare, showStill } from "./live-figure.js";
 
 applyTheme(startTheme());
 if (isSupported()) supplyMissing(document);
@@ -24,12 +24,25 @@ document.addEventListener("click", (event) => {
   (target.dataset.run ? playCell(target) : play(card, card.dataset)).catch(() => fail(wordsOfPage().failed));
 });
 
+// A finger that scrolls over a figure counts too.
+for (const sign of ["pointerover", "focusin"])
+  document.addEventListener(sign, ({ target }) => {
+    const place = /** @type {Element} */ (target).closest("figure, [data-run]");
+    const savesData = /** @type {{connection?: {saveData: boolean}}} */ (navigator).connection?.saveData;
+    if (!(place instanceof HTMLElement) || savesData || !isSupported()) return;
+    // Play reports a failure.
+    prepare(place.dataset.run ? firstRun() : place).catch(() => {});
+  });
+
+/** The figure in which the runs of a table's cells play. */
+const firstRun = () => /** @type {HTMLElement} */ (document.querySelector("figure[data-scenario]"));
+
 const wordsOfPage = () => /** @type {HTMLElement} */ (document.querySelector("main")).dataset;
 
 /** Plays the shortest failing run of a cell in the first figure, which shows the problem. @param {HTMLElement} link */
 async function playCell(link) {
   wantedCell = link;
-  const figure = /** @type {HTMLElement} */ (document.querySelector("figure[data-scenario]"));
+  const figure = firstRun();
   // The example cell plays the figure's own run, which has the same steps and also narration.
   const attributes = link === exampleCell() ? figure.dataset : await fetchRun(link);
   if (link !== wantedCell) return;
