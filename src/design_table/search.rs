@@ -127,6 +127,9 @@ impl TableSearch {
     /// undecided until then.
     fn judge_untested_rules(&mut self) {
         for index in 0..self.cells.len() {
+            if self.verdict(index).is_none_or(|it| it.untested_rules.is_none()) {
+                continue;
+            }
             let own = &self.cells[index].0.scenario;
             let is_tested = self.cells.iter().any(|(Cell { scenario, .. }, verdict)| {
                 let tests = |it: &Verdict| {

@@ -63,22 +63,23 @@ pub struct CellView {
 
 impl TableSearch {
     pub fn view(&self) -> TableView {
-        let table = &self.table;
+        let (table, cluster) = (&self.table, self.shared_cluster());
+        let cell_view = |index| self.cell_view(index, cluster.is_some());
         TableView {
             table: heading_view(&table.shared),
             designs: table.designs.iter().map(heading_view).collect(),
             circumstances: table.circumstances.iter().map(heading_view).collect(),
-            cells: (0..self.cells.len()).map(|index| self.cell_view(index)).collect(),
-            notes: self.notes(),
+            cells: (0..self.cells.len()).map(cell_view).collect(),
+            notes: self.notes(cluster),
             is_narrowed: self.is_narrowed(),
             is_done: self.present().is_none(),
         }
     }
 
-    fn cell_view(&self, index: usize) -> CellView {
+    fn cell_view(&self, index: usize, shares_cluster: bool) -> CellView {
         let (cell, verdict) = &self.cells[index];
         let (state, text, mut details) = match verdict {
-            Some(verdict) => self.decided(cell, verdict),
+            Some(verdict) => decided(cell, verdict, shares_cluster),
             None if self.present() == Some(index) => {
                 let states = self.running().map_or(0, |view| view.distinct);
                 (
@@ -104,31 +105,6 @@ impl TableSearch {
         }
     }
 
-    fn decided(&self, cell: &Cell, verdict: &Verdict) -> (&'static str, Phrase, Vec<Phrase>) {
-        match (&verdict.run, verdict.conclusion.outcome()) {
-            (Some(run), _) => {
-                let text = phrase!("violates {0}", verdict.property.as_deref().unwrap_or_default());
-                let length = phrase!("{0|step|steps}", run.steps);
-                ("violated", text, needless_fault(cell, run).into_iter().chain([length]).collect())
-            }
-            (None, Outcome::Holds) => {
-                ("holds", phrase!("holds"), self.bounds(cell, verdict.states))
-            }
-            _ => ("undecided", phrase!("undecided"), vec![verdict.conclusion.summary().to_owned()]),
-        }
-    }
-
-    /// The search bounds to show in a cell that holds: its budget, its cluster size unless all cells share
-    /// that, and its number of states.
-    fn bounds(&self, cell: &Cell, states: u64) -> Vec<Phrase> {
-        let kinds = BudgetedEvent::all().filter(|kind| cell.budget.of(*kind) > 0);
-        let mut bounds: Vec<_> = kinds.map(|kind| events(kind, cell.budget.of(kind))).collect();
-        bounds.extend(bounds.is_empty().then(|| phrase!("without faults or timeouts")));
-        bounds.extend(self.shared_cluster().is_none().then(|| cluster(cell)));
-        bounds.push(phrase!("{0|state|states}", states));
-        bounds
-    }
-
     /// The numbers of nodes and clients in words, if they are the same in all cells.
     fn shared_cluster(&self) -> Option<Phrase> {
         let first = cluster(&self.cells.first()?.0);
@@ -139,10 +115,10 @@ impl TableSearch {
         self.cells.iter().any(|(cell, _)| cell.is_narrowed)
     }
 
-    fn notes(&self) -> Vec<Phrase> {
+    fn notes(&self, cluster: Option<Phrase>) -> Vec<Phrase> {
         let mut notes =
             vec![phrase!("A ✓ means that every order of events within its bounds was tried.")];
-        notes.extend(self.shared_cluster().map(|cluster| phrase!("Each search has {0}.", cluster)));
+        notes.extend(cluster.map(|cluster| phrase!("Each search has {0}.", cluster)));
         if !self.table.start.steps.is_empty() {
             notes.push(phrase!("Each search begins after the scenario's steps."));
         }
@@ -159,6 +135,35 @@ impl TableSearch {
         }
         notes
     }
+}
+
+fn decided(
+    cell: &Cell,
+    verdict: &Verdict,
+    shares_cluster: bool,
+) -> (&'static str, Phrase, Vec<Phrase>) {
+    match (&verdict.run, verdict.conclusion.outcome()) {
+        (Some(run), _) => {
+            let text = phrase!("violates {0}", verdict.property.as_deref().unwrap_or_default());
+            let length = phrase!("{0|step|steps}", run.steps);
+            ("violated", text, needless_fault(cell, run).into_iter().chain([length]).collect())
+        }
+        (None, Outcome::Holds) => {
+            ("holds", phrase!("holds"), bounds(cell, verdict.states, shares_cluster))
+        }
+        _ => ("undecided", phrase!("undecided"), vec![verdict.conclusion.summary().to_owned()]),
+    }
+}
+
+/// The search bounds to show in a cell that holds: its budget, its cluster size unless all cells share
+/// that, and its number of states.
+fn bounds(cell: &Cell, states: u64, shares_cluster: bool) -> Vec<Phrase> {
+    let kinds = BudgetedEvent::all().filter(|kind| cell.budget.of(*kind) > 0);
+    let mut bounds: Vec<_> = kinds.map(|kind| events(kind, cell.budget.of(kind))).collect();
+    bounds.extend(bounds.is_empty().then(|| phrase!("without faults or timeouts")));
+    bounds.extend((!shares_cluster).then(|| cluster(cell)));
+    bounds.push(phrase!("{0|state|states}", states));
+    bounds
 }
 
 /// A remark for a failing cell whose run has none of the faults that its column adds.
