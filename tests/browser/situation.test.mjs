@@ -99,6 +99,20 @@ test("Start again returns to the opening, also in a run that is not built in", a
   }
 });
 
+test("a double click makes a move once, and Start again takes it back after a reload", async (context) => {
+  const page = await start(context, "?lang=en&scenario=raft/play", STILL);
+  const opening = (await state(page)).index;
+  await button(page, "Crash the leader").dblclick();
+  await page.waitForFunction(() => history.state?.work);
+  assert.equal((await state(page)).index, opening + 1);
+  await page.reload();
+  await button(page, "Restart n1").waitFor();
+  await button(page, "Start again").click();
+  await button(page, "Crash the leader").waitFor();
+  const { index, length } = await state(page);
+  assert.deepEqual([index, length], [opening, opening]);
+});
+
 test("a goal says that it needs a rule off", async (context) => {
   const page = await start(context, "?lang=en&scenario=raft/play", STILL);
   const titles = await page.locator(".goals-list .goal-title").allTextContents();
