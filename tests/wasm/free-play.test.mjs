@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { fieldsOf } from "../../www/core/fields.js";
 import { openText } from "../../xtask/picture.mjs";
 import { folder } from "./drawn.mjs";
+import { situationOf } from "./situation.mjs";
 import { playOf, subjects } from "./subjects.mjs";
 import { IS_ALL } from "./tier.mjs";
 
@@ -97,3 +98,25 @@ for (const subject of subjects.filter(playOf)) {
     }
   });
 }
+
+const playText = (name) => readFileSync(new URL(`written/${name}-play.txt`, folder), "utf8");
+
+test("a read that is routed to the primary has not fallen back to it", () => {
+  const playground = opened(opened(playText("replica-reads")).withSetup("setting.routing", "primary"));
+  playground.makeMove("read");
+  while (playground.forward());
+  assert.equal(view(playground).goals.find(({ id }) => id === "fall-back").reachedAt, null);
+});
+
+test("stopped replication can be resumed while the primary is down", () => {
+  const playground = opened(playText("replica-reads"));
+  playground.makeMove("replicas");
+  playground.act({ type: "crash", node: 0 });
+  assert.equal(view(playground).moves.at(-1).title.en, "Resume replication");
+});
+
+test("a read from a crashed cache is said to get no answer", () => {
+  const playground = opened(playText("cache"));
+  playground.act({ type: "crash", node: 1 });
+  assert.equal(situationOf(playground, true).failure, "The next read gets no answer");
+});
