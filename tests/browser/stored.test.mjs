@@ -94,7 +94,11 @@ test("a comparison's address opens with its fault, at its time @short", async ()
     const [address, content] = line.split("\t");
     const { page, calm } = await open(browser, server.address, address, STILL);
     await comparisonReady(page);
-    const [, node, from, to, at] = /crash (\w+) (\d+)\.\.(\d+).* at (\d+)/.exec(content);
+    const [, node, ...times] = /crash (\w+) (\d+)\.\.(\d+).* at (\d+)/.exec(content);
+    // An address counts from the end of the warm-up, and the figure from the start of the runs.
+    // Only one of the samples has a warm-up.
+    const warmUpMs = content.startsWith("two_phase_commit") ? 1000 : 0;
+    const [from, to, at] = times.map((ms) => warmUpMs + Number(ms));
     const shown = (name) => page.getByRole("slider", { name }).getAttribute("aria-valuetext");
     assert.deepEqual([await shown(`${node} is down`), await shown("Time")], [`${from} to ${to} ms`, `${at} ms`]);
     calm();

@@ -70,9 +70,10 @@ test("a node is in both quorums only once both are complete", () => {
 });
 
 test("a partition names a side that is scattered", () => {
-  const named = (side) =>
-    textsOf(sceneAfter("multi_paxos\nnodes 5", `partition ${side}`)).filter((it) => it.startsWith("one side"));
-  assert.deepEqual(["n2 n4", "n1 n2"].map(named), [["one side: n2 n4"], []]);
+  const named = (protocol) =>
+    textsOf(sceneAfter(`${protocol}\nnodes 5`, "partition n2 n4")).filter((it) => it.startsWith("one side"));
+  // Rows move together, but the cards of a tier keep their order.
+  assert.deepEqual(["paxos", "multi_paxos"].map(named), [["one side: n2 n4"], []]);
 });
 
 test("a cut between two acceptors lies between their cards, not in the empty row of proposers", () => {

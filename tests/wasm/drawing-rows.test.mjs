@@ -426,6 +426,8 @@ test("a node whose log ends before the commit index has a mark of its own", () =
     "protocol raft\nnodes 3\nclients 1\ntimeout n1 election\nrun 200\npartition n3\ninvoke A put x 1 to n1\nsettle",
   );
   playground.seek(0, 1e9);
-  const keys = withRole(draw(playground, LAPTOP).scene, "own-mark").map(({ key }) => key);
-  assert.match(keys.join(), /own 2/);
+  const { scene, context } = draw(playground, LAPTOP);
+  const lines = withRole(scene, "own-mark").map(({ shapes }) => shapes[0].points);
+  const [leader, , cutOff] = context.tiles.map((row) => lines.find((points) => crossesRect(points, row))[0].x);
+  assert.ok(cutOff < leader);
 });

@@ -119,8 +119,8 @@ const WRITE = "nodes 3; timeout n1 election; settle; invoke A put x 1 to n1";
 
 test("the line after the settled entries stays when every node crashes", () => {
   for (const [start, line] of [
-    [`raft; ${WRITE}`, /"commit index 2"/],
-    [`wasm raft-rs; ${WRITE}`, /"commit index 2"/],
+    [`raft; ${WRITE}`, /"committed up to 2"/],
+    [`wasm raft-rs; ${WRITE}`, /"committed up to 2"/],
     [`multi_paxos; ${WRITE}`, /"decided up to slot 1"/],
     ["total_order; nodes 3; invoke A put x 1 to n1", /"known stable up to 1"/],
   ])

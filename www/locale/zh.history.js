@@ -175,7 +175,7 @@ export default {
   "history.field.steps": "事务的各步",
   "history.field.found": "读到的值",
   "history.field.items": "读到的列表",
-  "history.field.present": "contains 的回答",
+  "history.field.present": "contains 的答复",
   "history.field.result": "ok、aborted 等",
   "history.field.value-found": "写入或读到的值",
   "history.field.value-items": "加入的值或读到的列表",
