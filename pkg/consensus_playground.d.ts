@@ -3523,6 +3523,10 @@ export class Playground {
      */
     operations(branch: number): OperationView[];
     /**
+     * The scenario's text without the user's actions.
+     */
+    originText(): string;
+    /**
      * Like `runUntil`, but stops early once it has used the work budget of one animation frame.
      */
     playUntil(ms: number): number;
@@ -4035,6 +4039,7 @@ export interface InitOutput {
     readonly playground_openChoice: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_operations: (a: number, b: number) => [number, number, number];
     readonly playground_orders: (a: number) => [number, number, number];
+    readonly playground_originText: (a: number) => [number, number, number, number];
     readonly playground_outlook: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_picture: (a: number) => [number, number, number];
     readonly playground_play: (a: number) => [number, number, number];

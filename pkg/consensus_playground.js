@@ -2027,6 +2027,34 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
+     * The scenario's text without the user's actions.
+     * @returns {string}
+     */
+    originText() {
+        let deferred2_0;
+        let deferred2_1;
+        try {
+            if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+                throw new Error('Invalid stale object from previous Wasm instance');
+            }
+            let ret;
+            __wbg_call_guard();
+            ret = wasm.playground_originText(this.__wbg_ptr);
+            var ptr1 = ret[0];
+            var len1 = ret[1];
+            if (ret[3]) {
+                ptr1 = 0; len1 = 0;
+                throw takeFromExternrefTable0(ret[2]);
+            }
+            deferred2_0 = ptr1;
+            deferred2_1 = len1;
+            return getStringFromWasm0(ptr1, len1);
+        } finally {
+            __wbg_call_guard();
+            wasm.__wbindgen_free(deferred2_0, deferred2_1, 1);
+        }
+    }
+    /**
      * The index and time, as `[index, ms]`, of at most `steps_max` future steps that show the outcome of the
      * user's move since step `from`. Empty if no outcome is near. For our page only.
      * @param {number} from
@@ -4231,7 +4259,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_b86ab94b3fe973cab138507be: function() {
+        build_72de653055ea821ebb18c7934: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

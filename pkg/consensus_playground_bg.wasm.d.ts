@@ -131,6 +131,7 @@ export const playground_notes: (a: number) => [number, number, number];
 export const playground_openChoice: (a: number, b: number, c: number) => [number, number, number];
 export const playground_operations: (a: number, b: number) => [number, number, number];
 export const playground_orders: (a: number) => [number, number, number];
+export const playground_originText: (a: number) => [number, number, number, number];
 export const playground_outlook: (a: number, b: number, c: number) => [number, number, number];
 export const playground_picture: (a: number) => [number, number, number];
 export const playground_play: (a: number) => [number, number, number];

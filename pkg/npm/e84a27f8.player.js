@@ -1,1 +1,0 @@
-import{pa as c,qa as d,ra as e}from"./7e95a663.shared.js";import"./5605b80c.shared.js";import"./0ea26c15.shared.js";import{e as a,g as b}from"./28f8790d.shared.js";import"./219be49a.shared.js";import"./e11781e0.shared.js";import"./d13039ab.shared.js";import"./f76dc4f4.shared.js";export{e as createPlayer,c as fetchCore,a as lastPanic,b as panicOnPurpose,d as repairFrameAddress};

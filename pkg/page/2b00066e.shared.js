@@ -1,0 +1,1 @@
+import{$build}from"./main.js";import{Yc as i,Zc as m,s as o,w as r}from"./main.js";i({},async()=>{let{addFallback:t,tableOf:p}=await $build.load("messages");return t(await p("sentence",o)),{default:{}}});async function n({language:t}){await Promise.all([r("sentence"),m(t).catch(()=>{})])}export{n as a};

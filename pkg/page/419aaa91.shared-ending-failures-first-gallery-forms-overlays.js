@@ -1,1 +1,0 @@
-import{e,z as c}from"./main.js";var d=o=>/[/-]play$/.test(o),f=o=>/^protocol (?:\w+ )?([\w@-]+)$/m.exec(o)?.[1];function j({scenarioId:o,scenarioText:n,recoveryText:p,about:t,hasSource:l,playground:m},i){let r=f(o?n:p)??t?.protocol;if(!l||r!==t.protocol)return r;let s=c(()=>e(m.program()));return i.find(({id:a})=>a===s)?.id??r}export{d as a,f as b,j as c};

@@ -1,1 +1,0 @@
-import{_ as r}from"./main.js";function o(e){let t=`${r()?`${r()}&`:"?"}replicas=equal`;try{return`compare.html${t}#${e.run.playground.link(!0).replace(/^#/,"")}`}catch{return`compare.html${r()}`}}export{o as a};

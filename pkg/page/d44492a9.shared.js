@@ -1,1 +1,0 @@
-import{a as r}from"./f050ccff.shared.js";function e(t){t.classList.add("print-scaled"),new ResizeObserver(()=>{matchMedia("print").matches||(t.style.setProperty("--screen-width",String(t.offsetWidth)),t.style.setProperty("--screen-height",String(t.offsetHeight)))}).observe(t)}var s=class extends r{constructor(){super("why")}};export{s as a,e as b};

@@ -1,1 +1,0 @@
-import{a}from"./0f698017.shared.js";import"./3c5e760b.shared.js";import"./main.js";export{a as SavedTimelines};

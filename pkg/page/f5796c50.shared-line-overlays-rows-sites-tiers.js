@@ -1,0 +1,1 @@
+import{Ia as e,La as c,Xa as p,sa as i,ta as s}from"./main.js";function d(o,r){let a=n=>e(o.slice(0,n+1))/(e(o)||1);return{points:l(o,p.cornerRadius),labelRange:[a(r),a(r+1)]}}function l(o,r){let a=(t,n)=>s(t,n,Math.min(.5,r/i(t,n)));return o.flatMap((t,n)=>{let[f,u]=[o[n-1],o[n+1]];return f&&u?c(a(t,f),t,a(t,u)):t})}export{d as a,l as b};
