@@ -384,3 +384,37 @@ test("the next file with the same header gets the same mapping, and each field i
   calm();
   await page.close();
 });
+
+test("the order of day and month is asked for only if the dates leave it open, and is remembered", async () => {
+  const { page, calm } = await open(browser, server.address, RUN);
+  const view = viewOf(page);
+  const order = view.getByLabel("Dates are written as");
+  const table = (day) =>
+    [
+      "client,call,return,do,value,found",
+      "A,01/02/2026 10:00:01,01/02/2026 10:00:02,write,1,",
+      `B,${day} 10:00:01,${day} 10:00:02,read,,1\n`,
+    ].join("\n");
+  await drop(page, "certain.csv", table("13/02/2026"));
+  await headline(page, /^Linearizable/);
+  await press(page, "Columns");
+  await view.getByLabel("Text for no value").waitFor();
+  assert.equal(await order.count(), 0);
+
+  await drop(page, "ambiguous.csv", table("02/01/2026"));
+  await headline(page, /^This file's dates can be read in more than one way/);
+  assert.match(await view.getByRole("alert").innerText(), /state the order of day, month and year/);
+  assert.doesNotMatch(await view.innerText(), /--date-order/);
+  await order.selectOption("dmy");
+  await headline(page, /^Not linearizable/);
+  await order.selectOption("mdy");
+  await headline(page, /^Linearizable/);
+
+  await drop(page, "contrary.csv", table("13/02/2026"));
+  await view.getByRole("alert").getByText("is no date in the stated order: month, day, year").waitFor();
+  assert.equal(await order.inputValue(), "mdy");
+  await order.selectOption("dmy");
+  await headline(page, /^Linearizable/);
+  calm();
+  await page.close();
+});

@@ -7,7 +7,11 @@ export type Preview = {
 /**
  * True if a mapping may mend the error in the file.
  */
-isNeeded: boolean, columns: Array<PreviewColumn>,
+isNeeded: boolean,
+/**
+ * True if the error is a date that does not show the order of day, month and year.
+ */
+needsDateOrder: boolean, columns: Array<PreviewColumn>,
 /**
  * The fields of a row for each operation, and those of a row for each event.
  */

@@ -12,4 +12,4 @@ pub use listing::{LISTED_MAX, listed};
 pub use mapping::{IGNORE, Mapping};
 pub use rows::{Cell, Row, UnclosedQuote};
 pub use table::{DELIMITERS, LINES_ABOVE_MAX, Table, is_table_name, title};
-pub use time::{Clock, Timestamp, timestamp};
+pub use time::{Clock, DateOrder, TimeError, Timestamp, timestamp};

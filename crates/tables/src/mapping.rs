@@ -3,6 +3,7 @@
 use stdx::{Phrase, phrase};
 
 use crate::table::title;
+use crate::time::DateOrder;
 
 /// The pseudo-field of `ignore=NAME`, which leaves a column out.
 pub const IGNORE: &str = "ignore";
@@ -14,6 +15,8 @@ const OTHERS: &str = "*";
 pub struct Mapping {
     columns: Vec<(String, String)>,
     words: Vec<(String, String)>,
+    /// The order of day, month and year, if the user has stated it.
+    pub date_order: Option<DateOrder>,
 }
 
 impl Mapping {
@@ -35,7 +38,7 @@ impl Mapping {
 
     /// True if nothing is mapped.
     pub fn is_empty(&self) -> bool {
-        self.columns.is_empty() && self.words.is_empty()
+        self.columns.is_empty() && self.words.is_empty() && self.date_order.is_none()
     }
 
     /// The fields that are mapped, each with its column. Columns to be ignored are not among them.

@@ -2,7 +2,9 @@
 //!
 //! `jiff` reads ISO 8601 and knows the calendar. A date in another layout is rearranged for it.
 
-use jiff::civil::DateTime;
+use std::str::FromStr;
+
+use jiff::civil::{Date, DateTime};
 use jiff::fmt::temporal::Pieces;
 use stdx::{Phrase, phrase};
 
@@ -47,16 +49,112 @@ enum Scale {
     TimeOfDay,
 }
 
+/// The order of day, month and year in dates such as `01/02/26`, as the user states it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DateOrder {
+    /// `dmy`
+    DayFirst,
+    /// `mdy`
+    MonthFirst,
+    /// `ymd`
+    YearFirst,
+}
+
+impl FromStr for DateOrder {
+    type Err = Phrase;
+
+    fn from_str(text: &str) -> Result<Self, Phrase> {
+        match &*text.to_ascii_lowercase() {
+            "dmy" => Ok(DateOrder::DayFirst),
+            "mdy" => Ok(DateOrder::MonthFirst),
+            "ymd" => Ok(DateOrder::YearFirst),
+            _ => Err(phrase!("expected dmy, mdy or ymd as the order of dates, found “{0}”", text)),
+        }
+    }
+}
+
+impl DateOrder {
+    /// The year, month and day of a date that is written with these numbers.
+    fn arrange(self, [first, second, third]: [u16; 3]) -> Result<[u16; 3], Problem> {
+        let date @ [year, month, day] = match self {
+            DateOrder::DayFirst => [in_full(third), second, first],
+            DateOrder::MonthFirst => [in_full(third), first, second],
+            DateOrder::YearFirst => [in_full(first), second, third],
+        };
+        match (year.try_into(), month.try_into(), day.try_into()) {
+            (Ok(year), Ok(month), Ok(day)) if Date::new(year, month, day).is_ok() => Ok(date),
+            _ => Err(Problem::Contradicts(self)),
+        }
+    }
+
+    fn contradicted_by(self, date: &str) -> Phrase {
+        match self {
+            DateOrder::DayFirst => {
+                phrase!("“{0}” is no date in the stated order: day, month, year", date)
+            }
+            DateOrder::MonthFirst => {
+                phrase!("“{0}” is no date in the stated order: month, day, year", date)
+            }
+            DateOrder::YearFirst => {
+                phrase!("“{0}” is no date in the stated order: year, month, day", date)
+            }
+        }
+    }
+}
+
+/// A time that a [`Clock`] refuses.
+#[derive(Debug, PartialEq, Eq)]
+pub struct TimeError {
+    /// The message for the user.
+    pub message: Phrase,
+    /// True if a [`DateOrder`] would tell how to read the time.
+    pub needs_order: bool,
+}
+
+impl From<Phrase> for TimeError {
+    fn from(message: Phrase) -> Self {
+        TimeError { message, needs_order: false }
+    }
+}
+
 /// The reason why a text gives no time.
 enum Problem {
     Unreadable,
     Ambiguous,
     AmbiguousYear,
+    Contradicts(DateOrder),
+}
+
+impl Problem {
+    fn error(self, shown: &str, field: &str) -> TimeError {
+        let needs_order = matches!(self, Problem::Ambiguous | Problem::AmbiguousYear);
+        let message = match self {
+            Problem::Unreadable => phrase!(
+                "expected a number from 0 on or a date such as 2026-03-01 10:00:01.5+00 as {0}, \
+                 found “{1}”",
+                field,
+                shown
+            ),
+            Problem::Ambiguous => phrase!(
+                "the date “{0}” may begin with its day or its month; state the order of day, month and year",
+                shown
+            ),
+            Problem::AmbiguousYear => phrase!(
+                "the order of the dates depends on whether they begin with the day or the year, as at \
+                 “{0}”; state the order of day, month and year",
+                shown
+            ),
+            Problem::Contradicts(order) => order.contradicted_by(shown),
+        };
+        TimeError { message, needs_order }
+    }
 }
 
 /// Reads the times of one file.
 #[derive(Clone, Debug, Default)]
 pub struct Clock {
+    /// The user's statement, which replaces all guessing.
+    order: Option<DateOrder>,
     /// The first time, with its text.
     first: Option<(Scale, String, Timestamp)>,
     /// The order in dates such as `01/02/2026`, once a date has shown it.
@@ -68,6 +166,11 @@ pub struct Clock {
 }
 
 impl Clock {
+    /// Without an `order`, the dates themselves must show it.
+    pub fn new(order: Option<DateOrder>) -> Self {
+        Clock { order, ..Clock::default() }
+    }
+
     /// Looks ahead at a time, since `13/02/2026` also tells how to read an earlier `12/02/2026`.
     pub fn look_ahead(&mut self, text: &str) {
         if self.is_day_first.is_none() && text.bytes().take(3).any(|byte| b"/-".contains(&byte)) {
@@ -85,7 +188,7 @@ impl Clock {
     /// # Errors
     /// The earlier times are dates.
     #[inline]
-    pub fn whole(&mut self, number: u64, field: &str) -> Result<Timestamp, Phrase> {
+    pub fn whole(&mut self, number: u64, field: &str) -> Result<Timestamp, TimeError> {
         match self.first {
             Some((Scale::Number, ..)) => Ok((number, 0)),
             _ => self.read(&number.to_string(), field),
@@ -95,29 +198,14 @@ impl Clock {
     /// Reads a number or a date as the value of a field.
     ///
     /// # Errors
-    /// The text is no time, is ambiguous, or cannot be compared with the earlier times.
-    pub fn read(&mut self, text: &str, field: &str) -> Result<Timestamp, Phrase> {
+    /// The text is no time, is ambiguous, contradicts the stated order, or cannot be compared with the
+    /// earlier times.
+    pub fn read(&mut self, text: &str, field: &str) -> Result<Timestamp, TimeError> {
         const SHOWN_MAX: usize = 60;
         let shown = &text[..text.floor_char_boundary(SHOWN_MAX)];
         let time =
             timestamp(text).map_or_else(|| self.date(text), |time| Ok((Scale::Number, time)));
-        let (scale, time) = time.map_err(|problem| match problem {
-            Problem::Unreadable => phrase!(
-                "expected a number from 0 on or a date such as 2026-03-01 10:00:01.5+00 as {0}, \
-                 found “{1}”",
-                field,
-                shown
-            ),
-            Problem::Ambiguous => phrase!(
-                "the date “{0}” may begin with its day or its month; write dates like 2026-03-01",
-                shown
-            ),
-            Problem::AmbiguousYear => phrase!(
-                "the order of the dates depends on whether they begin with the day or the year, as at \
-                 “{0}”; write dates like 2026-03-01",
-                shown
-            ),
-        })?;
+        let (scale, time) = time.map_err(|problem| problem.error(shown, field))?;
         let first = self.first.get_or_insert_with(|| (scale.clone(), shown.to_owned(), time));
         if first.0 != scale {
             return Err(phrase!(
@@ -125,10 +213,12 @@ impl Clock {
                  or all as dates with an offset such as +00",
                 shown,
                 first.1
-            ));
+            ).into());
         }
         if scale == Scale::TimeOfDay && first.2.0.abs_diff(time.0) > HALF_A_DAY {
-            return Err(phrase!("the time “{0}” may be on another day; add the dates", shown));
+            return Err(
+                phrase!("the time “{0}” may be on another day; add the dates", shown).into()
+            );
         }
         Ok(time)
     }
@@ -184,12 +274,19 @@ impl Clock {
             (&[day, year], Some(month))
                 if text.trim().starts_with(|it: char| it.is_ascii_digit()) =>
             {
-                return self.day_first(day, month, year);
+                return match self.order.filter(|_| year < 100) {
+                    None => self.day_first(day, month, year),
+                    Some(order @ DateOrder::MonthFirst) => Err(Problem::Contradicts(order)),
+                    Some(order) => order.arrange([day, month, year]),
+                };
             }
             (&[day, year], Some(month)) => return Ok([in_full(year), month, day]),
             (&[first, second, year], None) => (first, second, year),
             _ => return Err(Problem::Unreadable),
         };
+        if let Some(order) = self.order {
+            return order.arrange([first, second, year]);
+        }
         // Dates with points never begin with the month. `26/03/01` may begin with any of the three.
         let is_day_first = text.contains('.') || first > 12 && year >= 100;
         if is_day_first || first <= 12 && second > 12 {
@@ -305,8 +402,15 @@ impl<'a> Suffix<'a> {
 mod tests {
     use super::*;
 
-    fn read(texts: &[&str]) -> Result<Vec<Timestamp>, Phrase> {
-        let mut clock = Clock::default();
+    fn read(texts: &[&str]) -> Result<Vec<Timestamp>, TimeError> {
+        read_by(Clock::default(), texts)
+    }
+
+    fn read_in(order: &str, texts: &[&str]) -> Result<Vec<Timestamp>, TimeError> {
+        read_by(Clock::new(Some(order.parse().unwrap())), texts)
+    }
+
+    fn read_by(mut clock: Clock, texts: &[&str]) -> Result<Vec<Timestamp>, TimeError> {
         texts.iter().for_each(|text| clock.look_ahead(text));
         texts.iter().map(|text| clock.read(text, "call")).collect()
     }
@@ -386,7 +490,50 @@ mod tests {
             (&["2026/3/1 下午 14:00:01"], "expected a number"),
             (&["soon"], "expected a number"),
         ] {
-            assert!(read(texts).unwrap_err().as_str().contains(part), "{texts:?}");
+            let error = read(texts).unwrap_err();
+            assert!(error.message.as_str().contains(part), "{texts:?}");
+            assert_eq!(error.needs_order, part.contains("day or"), "{texts:?}");
         }
+    }
+
+    #[test]
+    fn a_stated_order_decides_the_dates_that_need_one() {
+        for (order, text, date) in [
+            ("dmy", "01/02/2026", "2026-02-01"),
+            ("MDY", "01/02/2026", "2026-01-02"),
+            ("mdy", "01.02.26", "2026-01-02"),
+            ("dmy", "26.03.31", "2031-03-26"),
+            ("ymd", "26/03/31", "2026-03-31"),
+            ("dmy", "26-Mar-31", "2031-03-26"),
+            ("ymd", "26-Mar-31", "2026-03-31"),
+            ("dmy", "2026/1/2", "2026-01-02"),
+            ("mdy", "1 Feb 2026", "2026-02-01"),
+            ("ymd", "Feb 1, 26", "2026-02-01"),
+        ] {
+            let found = read_in(order, &[&format!("{text} 10:00:01"), date]).unwrap();
+            assert_eq!(
+                found,
+                read(&[&format!("{date} 10:00:01"), date]).unwrap(),
+                "{order} {text}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_date_that_contradicts_the_stated_order_is_refused() {
+        for (order, text, words) in [
+            ("mdy", "13/02/2026 10:00:01", "month, day, year"),
+            ("mdy", "01-Mar-26", "month, day, year"),
+            ("dmy", "02/13/2026", "day, month, year"),
+            ("dmy", "30/02/2026", "day, month, year"),
+            ("ymd", "01/02/2026", "year, month, day"),
+        ] {
+            let message = read_in(order, &[text]).unwrap_err().message;
+            assert_eq!(
+                message.as_str(),
+                format!("“{text}” is no date in the stated order: {words}")
+            );
+        }
+        assert!("ydm".parse::<DateOrder>().unwrap_err().as_str().contains("dmy, mdy or ymd"));
     }
 }

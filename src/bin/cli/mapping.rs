@@ -1,7 +1,7 @@
 //! The options that give the user's names for the columns and words of a table.
 
 use clap::Args;
-use tables::Mapping;
+use tables::{DateOrder, Mapping};
 
 /// The heading in `--help`.
 const HEADING: &str = "Input";
@@ -19,11 +19,15 @@ pub struct MappingOptions {
     /// The word * stands for all others. Repeat the option or use commas for several.
     #[arg(long, value_name = "MEANING=WORD", help_heading = HEADING)]
     word: Vec<String>,
+    /// The order in a history's dates such as 01/02/26: dmy, mdy or ymd
+    #[arg(long, value_name = "ORDER", help_heading = HEADING)]
+    date_order: Option<DateOrder>,
 }
 
 impl MappingOptions {
     pub fn read(&self) -> Result<Mapping, String> {
         let mut mapping = Mapping::default();
+        mapping.date_order = self.date_order;
         for pairs in &self.column {
             mapping.add_columns(pairs).map_err(|error| format!("--column: {error}"))?;
         }

@@ -12,7 +12,7 @@ export const BY_MODELS = "models";
 
 /**
  * The user's mappings in this tab, by the names of the columns of the file that they were made for.
- * @type {Map<string, Pick<FileCheck, "columns" | "words" | "nil">>}
+ * @type {Map<string, Pick<FileCheck, "columns" | "words" | "nil" | "dateOrder">>}
  */
 const mappings = new Map();
 
@@ -54,6 +54,8 @@ export class FileCheck {
   words = new Map();
   /** The text that stands for a missing value (nil) in the file, as entered by the user. */
   nil = "";
+  /** The order of day, month and year that the user has chosen, such as `dmy`. */
+  dateOrder = "";
   /** The names of the columns, as they are read without a mapping; empty until they are known. */
   #header = "";
   #wanted = "";
@@ -87,6 +89,7 @@ export class FileCheck {
       ...[...this.columns].flatMap(([name, fields]) => fields.split(", ").map((one) => `column ${one}=${name}`)),
       ...[...this.words].map(([word, meaning]) => `word ${meaning}=${word}`),
       ...(this.nil ? [`word nil=${this.nil}`] : []),
+      ...(this.dateOrder ? [`date-order ${this.dateOrder}`] : []),
     ];
     // The core reads the object, then a line for each option.
     const lines = [object, "for page", ...given.map((option) => option.join(" ")), ...mapped].join("\n");
@@ -135,7 +138,7 @@ export class FileCheck {
 
   /** True if the user has mapped anything. */
   get isMapped() {
-    return this.columns.size + this.words.size > 0 || this.nil !== "";
+    return this.columns.size + this.words.size > 0 || this.nil !== "" || this.dateOrder !== "";
   }
 
   /** @param {import("./checker.js").Preview} preview */
@@ -147,8 +150,8 @@ export class FileCheck {
   }
 
   #keepMapping() {
-    const { columns, words, nil } = this;
-    mappings.set(this.#header, { columns, words, nil });
+    const { columns, words, nil, dateOrder } = this;
+    mappings.set(this.#header, { columns, words, nil, dateOrder });
     this.again();
   }
 
@@ -173,6 +176,12 @@ export class FileCheck {
   /** @param {string} text */
   setNil(text) {
     this.nil = text;
+    this.#keepMapping();
+  }
+
+  /** @param {string} order */
+  setDateOrder(order) {
+    this.dateOrder = order;
     this.#keepMapping();
   }
 

@@ -40,6 +40,7 @@ function stateWords(app, { state, text, why, preview, isMapped }, { all }) {
   if (text === null) return app.t("consistency.tooLarge", { mb: FILE_BYTES_MAX / 2 ** 20 });
   // Once something is mapped, the core cannot tell whether more of that would help.
   if (state === "wrong" && isMapped) return app.t("history.mapping.notYet");
+  if (state === "wrong" && preview?.needsDateOrder) return app.t("history.mapping.datesNeeded");
   if (state === "wrong") return app.t(preview?.isNeeded ? "history.mapping.needed" : "history.unreadable");
   if (state === "failed") return app.t("consistency.failed", { why: whyOf(app, why) });
   // A violation is final, but what holds is not known before the end.

@@ -8,6 +8,7 @@ import { html, keyed } from "../../ui/html.js";
 /** @typedef {import("./checker.js").Preview} Preview */
 
 const IGNORE = "ignore";
+const DATE_ORDERS = ["dmy", "mdy", "ymd"];
 
 /** @param {App} app @param {FileCheck} check @param {Preview} preview @param {() => void} changing called before a change */
 export function mappingView(app, check, preview, changing) {
@@ -51,6 +52,20 @@ export function mappingView(app, check, preview, changing) {
     changing();
     check.setNil(text.trim());
   });
+  const dateOrder = () => {
+    const all = [
+      { value: "", words: app.t("history.mapping.none") },
+      ...DATE_ORDERS.map((value) => ({ value, words: app.t(`history.mapping.dates.${value}`) })),
+    ];
+    const choose = withValue((order) => {
+      changing();
+      check.setDateOrder(order);
+    });
+    return html`
+      <label>${app.t("history.mapping.dates")}
+        <select class=${check.dateOrder ? "edge" : "edge unmapped"} @change=${choose}>${options(all, check.dateOrder)}</select>
+      </label>`;
+  };
   const { columns, words } = preview;
   const rows = Array.from({ length: Math.max(...columns.map(({ cells }) => cells.length)) }, (_, row) => row);
   return keyed(
@@ -68,6 +83,7 @@ export function mappingView(app, check, preview, changing) {
       </div>
       <div class="history-words">
         ${words.map(meaningOf)}
+        ${(preview.needsDateOrder || check.dateOrder !== "") && dateOrder()}
         <label>${app.t("history.mapping.nil")} <input class="edge" type="text" size="8" .value=${check.nil} @change=${setNil}></label>
       </div>`,
   );

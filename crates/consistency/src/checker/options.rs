@@ -43,6 +43,7 @@ impl<'a> Options<'a> {
                 ("initial", _) => options.reading.initial = Some(value),
                 ("column", _) => options.mapping.add_columns(value)?,
                 ("word", _) => options.mapping.add_words(value)?,
+                ("date-order", _) => options.mapping.date_order = Some(value.parse()?),
                 ("for", "page") => options.is_for_page = true,
                 ("nil", "value" | "unknown") => {
                     options.reading.nil_is_unknown = Some(value == "unknown")

@@ -58,7 +58,7 @@ impl<'a> TableValues<'a> {
 
     /// A clock that knows whether the table's dates begin with the day.
     pub fn clock(&self) -> Clock {
-        let mut clock = Clock::default();
+        let mut clock = self.columns.fields.clock();
         for column in TIMES.iter().filter_map(|field| self.columns.column_of(field)) {
             self.columns.table.rows.iter().for_each(|row| clock.look_ahead(row.text(column)));
         }

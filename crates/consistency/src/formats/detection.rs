@@ -65,12 +65,15 @@ impl Detected {
 
     /// Refuses a mapping that would have no effect.
     pub fn check_mapping(&self, mapping: &Mapping) -> Result<(), FileError> {
-        match mapping.columns().chain(mapping.words()).next() {
-            Some(_) if !self.has_names() => {
-                Err(FileError::expected(1, "a table, JSON or EDN for a mapping", "another format"))
-            }
-            _ => Ok(()),
+        let has_pairs = mapping.columns().chain(mapping.words()).next().is_some();
+        if (has_pairs || mapping.date_order.is_some()) && !self.has_names() {
+            return Err(FileError::expected(
+                1,
+                "a table, JSON or EDN for a mapping",
+                "another format",
+            ));
         }
+        Ok(())
     }
 
     /// The maps of a text that is no table.

@@ -2,7 +2,7 @@
 
 use stdx::conclusion::{Conclusion, NOTHING_CHECKED};
 use stdx::{Phrase, Say, phrase};
-use tables::IGNORE;
+use tables::{IGNORE, TimeError};
 
 pub(super) const EMPTY: &str = "the file is empty";
 pub(super) const NO_OPERATIONS: &str =
@@ -12,6 +12,7 @@ pub(super) const NO_OPERATIONS: &str =
 const FOUND_MAX: usize = 60;
 /// The template of a message with the command-line options that it advises.
 const ADVISED: &str = "{0}; add {1}";
+const DATE_ORDERS: &str = "--date-order dmy, mdy or ymd";
 
 /// An error in a file, with its line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -97,6 +98,15 @@ impl FileError {
             "--word {} if it means no value",
             quoted_for_shell(&format!("nil={word}"))
         ))
+    }
+
+    pub(super) fn of_time(line: u32, TimeError { message, needs_order }: TimeError) -> Self {
+        let error = FileError { line, message };
+        if needs_order { error.advising(DATE_ORDERS) } else { error }
+    }
+
+    pub(super) fn needs_date_order(&self) -> bool {
+        self.message.template() == Some(ADVISED) && self.message.values()[1].as_str() == DATE_ORDERS
     }
 
     /// The error for a mapping of a column that the file lacks.

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::cell::RefCell;
 
 use stdx::phrase;
-use tables::{Mapping, cell};
+use tables::{Clock, Mapping, cell};
 
 use super::coverage::Coverage;
 use super::edn_json::Value;
@@ -126,6 +126,11 @@ pub(super) struct Fields<'a> {
 impl<'a> Fields<'a> {
     pub fn new(layout: &'static Layout, mapping: &'a Mapping) -> Self {
         Fields { layout, mapping, met: RefCell::default() }
+    }
+
+    /// A clock that reads dates in the order that the user has stated.
+    pub fn clock(&self) -> Clock {
+        Clock::new(self.mapping.date_order)
     }
 
     /// Fails if the mapping names a field or a word that the layout lacks.

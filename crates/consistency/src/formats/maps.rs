@@ -51,7 +51,7 @@ impl<'a> Maps<'a> {
 
     /// A clock for the times of these maps.
     pub fn clock(self) -> Clock {
-        if let Source::Table(table) = self.source { table.clock() } else { Clock::default() }
+        if let Source::Table(table) = self.source { table.clock() } else { self.fields.clock() }
     }
 }
 
@@ -67,7 +67,7 @@ pub(super) fn time(
         Value::Integer(number @ 0..) => clock.whole(number.unsigned_abs(), field),
         other => clock.read(&other.spelling(), field),
     };
-    time.map(Some).map_err(|message| FileError { line, message })
+    time.map(Some).map_err(|error| FileError::of_time(line, error))
 }
 
 fn lines<'a>(text: &'a str, sink: Sink<'_, 'a>) -> Result<(), FileError> {

@@ -7,6 +7,7 @@ use tables::{IGNORE, Mapping, cell, title};
 use super::csv::Columns;
 use super::detection::Detected;
 use super::edn_json::Value;
+use super::error::FileError;
 use super::fields::{Fields, LAYOUTS, Use};
 use super::file::{BYTES_MAX, HistoryFile, Reading};
 use crate::history::short;
@@ -27,6 +28,8 @@ const HEAD_BYTES: usize = 1 << 16;
 pub struct Preview {
     /// True if a mapping may mend the error in the file.
     is_needed: bool,
+    /// True if the error is a date that does not show the order of day, month and year.
+    needs_date_order: bool,
     columns: Vec<PreviewColumn>,
     /// The fields of a row for each operation, and those of a row for each event.
     fields: [Vec<&'static str>; 2],
@@ -60,10 +63,11 @@ impl Preview {
     ) -> Option<Self> {
         let text = &*text_file::plain(text);
         let error = (!is_readable)
-            .then(|| HistoryFile::read_mapped(text, reading, mapping, BYTES_MAX).err());
-        let is_needed = error
-            .flatten()
-            .is_some_and(|it| !mapping.is_empty() || *it.without_advice() != it.message);
+            .then(|| HistoryFile::read_mapped(text, reading, mapping, BYTES_MAX).err())
+            .flatten();
+        let needs_date_order = error.as_ref().is_some_and(FileError::needs_date_order);
+        let is_needed =
+            error.is_some_and(|it| !mapping.is_empty() || *it.without_advice() != it.message);
         // A mapping may concern any row.
         let is_whole = is_needed || !mapping.is_empty();
         let text = if is_whole { text } else { &text[..text.floor_char_boundary(HEAD_BYTES)] };
@@ -72,6 +76,7 @@ impl Preview {
         let fields = Fields::new(detected.layout(), mapping);
         let mut preview = Preview {
             is_needed,
+            needs_date_order,
             columns: Vec::new(),
             fields: [[LAYOUTS[0].fields, &SHARED].concat(), LAYOUTS[1].fields.to_vec()],
             words: Vec::new(),

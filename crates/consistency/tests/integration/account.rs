@@ -262,6 +262,39 @@ fn a_user_maps_columns_and_words() {
 }
 
 #[test]
+fn a_user_states_the_order_of_ambiguous_dates() {
+    let table = "client,call,return,do,value,found\n\
+                 A,01/02/2026 10:00:01,01/02/2026 10:00:02,write,1,\n\
+                 B,02/01/2026 10:00:01,02/01/2026 10:00:02,read,,1\n";
+    let json = r#"[{"client":"A","call":"01/02/2026","return":"01/02/2026","do":"write","value":1},
+        {"client":"B","call":"02/01/2026","return":"02/01/2026","do":"read","found":1}]"#;
+    let is_asked = |text: &str, options: &str| {
+        let preview = Judging::preview(text, &format!("\n{options}"), false);
+        serde_json::to_value(preview).unwrap()["needsDateOrder"].as_bool().unwrap()
+    };
+    for text in [table, json] {
+        says(
+            text,
+            "",
+            "line … may begin with its day or its month … add --date-order dmy, mdy or ymd",
+        );
+        assert!(line(text, "for page").ends_with("state the order of day, month and year"));
+        says(text, "date-order mdy", "holds");
+        says(text, "date-order dmy", "violated");
+        assert!(is_asked(text, "") && !is_asked(text, "date-order dmy"));
+    }
+    let late = table.replace("02/01", "13/01");
+    says(
+        &late,
+        "date-order mdy",
+        "line 3: “13/01/2026 10:00:01” is no date in the stated order: month",
+    );
+    assert!(!is_asked(&late, "") && !is_asked(&late.replace("write", "put"), ""));
+    says(table, "date-order european", "expected dmy, mdy or ymd");
+    says("0 :invoke :read nil", "date-order dmy", "line 1: expected a table, JSON or EDN");
+}
+
+#[test]
 fn a_field_of_etcd_s_report_has_its_type() {
     let read =
         r#"{"ClientId":0,"Input":{"Type":"range","Range":{}},"Call":3,"Output":?,"Return":4}"#;

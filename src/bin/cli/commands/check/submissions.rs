@@ -56,6 +56,9 @@ pub(super) fn check_mapping(mapping: &Mapping) -> Result<(), String> {
     if mapping.words().next().is_some() {
         return Err("--word is for histories, and not for --task".to_owned());
     }
+    if mapping.date_order.is_some() {
+        return Err("--date-order is for histories, and not for --task".to_owned());
+    }
     match mapping.columns().find(|(field, _)| ![NAME, LINK].contains(field)) {
         Some((field, _)) => {
             Err(format!("--column: expected name, link or ignore before `=`, found “{field}”"))
