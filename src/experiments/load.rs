@@ -80,7 +80,11 @@ impl<O: Observer> LoadedRun<O> {
     /// caller can inject a fault first.
     pub fn run_until(&mut self, until_ms: u64) -> Result<(), Phrase> {
         while self.world.now_ms() < until_ms {
-            self.advance(until_ms)?;
+            // Only an unsent request needs a look at each millisecond.
+            match self.queues.iter().all(VecDeque::is_empty) {
+                true => self.step(Step::At(until_ms))?,
+                false => self.advance(until_ms)?,
+            }
         }
         Ok(())
     }

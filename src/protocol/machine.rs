@@ -15,7 +15,7 @@ use crate::model::initial_data::{Owner, Remembered};
 use crate::model::lanes::LaneAdditions;
 use crate::model::operation::{Operation, Text};
 use crate::model::picture::{NodePicture, Picture};
-use crate::model::view::{Field, Formula, MessageLabel, Meter, NodeView, WholeLog};
+use crate::model::view::{Field, Formula, MessageLabel, Meter, NodeView, Shape, WholeLog};
 use crate::protocol::cluster::{Cluster, ClusterState};
 use crate::protocol::observation::{LocalState, Observation, RecentSteps};
 use crate::protocol::symmetry::Renaming;
@@ -128,6 +128,8 @@ pub(crate) trait Machine: Renamer {
     fn meters(&self, cluster: ClusterState<'_>) -> Vec<Meter>;
     /// The view of a node.
     fn view(&self, node: &Opaque) -> NodeView;
+    /// The shape in the view of a node.
+    fn shape(&self, node: &Opaque) -> Shape;
     /// The view of a disk alone.
     fn disk_view(&self, disk: &dyn Any) -> NodeView;
     /// The data for drawing one node, from its own state alone.
@@ -383,6 +385,10 @@ impl<P: Protocol> Machine for Typed<P> {
 
     fn view(&self, node: &Opaque) -> NodeView {
         P::default().view(seen(&**node))
+    }
+
+    fn shape(&self, node: &Opaque) -> Shape {
+        P::default().shape(seen(&**node))
     }
 
     fn disk_view(&self, disk: &dyn Any) -> NodeView {

@@ -32,7 +32,7 @@ use crate::model::lanes::LaneAdditions;
 use crate::model::operation::{Operation, Text};
 use crate::model::picture::{NodePicture, Picture};
 pub use crate::model::request::{Answer, Execution, Reply, Request, SESSION_BEFORE_THE_RUN};
-use crate::model::view::{Field, Formula, MessageLabel, Meter, NodeView, WholeLog};
+use crate::model::view::{Field, Formula, MessageLabel, Meter, NodeView, Shape, WholeLog};
 pub use crate::protocol::choice::ChoiceMade;
 pub use crate::protocol::cluster::Cluster;
 pub use crate::protocol::context::Context;
@@ -241,6 +241,12 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
 
     /// The view of a node for a person.
     fn view(&self, node: &Self::Node) -> NodeView;
+
+    /// The shape in the node's view, for callers that ask after every step and need nothing else of it.
+    #[doc(hidden)] // Only a shortcut.
+    fn shape(&self, node: &Self::Node) -> Shape {
+        self.view(node).shape
+    }
 
     /// The view of a disk alone, which is all that a crashed node has.
     fn disk_view(&self, disk: &Self::Disk) -> NodeView;

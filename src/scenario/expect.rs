@@ -167,11 +167,8 @@ fn history(sim: &World, model: Model, expected: bool) -> Result<(), Phrase> {
 pub fn leader(sim: &World) -> Option<NodeId> {
     (0..sim.config().nodes)
         .map(NodeId)
-        .filter(|node| sim.status(*node) == Status::Up)
-        .map(|node| (sim.node_view(node), node))
-        .filter(|(view, _)| view.shape == Shape::Double)
-        .max_by_key(|(view, _)| view.period)
-        .map(|(_, node)| node)
+        .filter(|node| sim.status(*node) == Status::Up && sim.node_shape(*node) == Shape::Double)
+        .max_by_key(|node| sim.node_view(*node).period)
 }
 
 /// The keyword for a node's status in scenarios.

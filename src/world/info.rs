@@ -10,7 +10,7 @@ use crate::model::ids::{ClientId, Endpoint, EndpointSet, MessageId, NodeId, Oper
 use crate::model::initial_data::Owner;
 use crate::model::operation::{Operation, Text};
 use crate::model::picture::NodePicture;
-use crate::model::view::{Field, Formula, MessageLabel, Meter, NodeView, WholeLog};
+use crate::model::view::{Field, Formula, MessageLabel, Meter, NodeView, Shape, WholeLog};
 use crate::protocol::cluster::ClusterState;
 use crate::protocol::{Answer, Definition, Descriptor};
 use consistency::Model;
@@ -158,6 +158,14 @@ impl World {
         match slot.node() {
             Some(state) => self.machine.view(state),
             None => self.machine.disk_view(slot.disk_now(self.machine)),
+        }
+    }
+
+    /// The shape in a node's view. For a running node, this is much cheaper than the whole view.
+    pub(crate) fn node_shape(&self, node: NodeId) -> Shape {
+        match self.nodes[node.index()].node() {
+            Some(state) => self.machine.shape(state),
+            None => self.node_view(node).shape,
         }
     }
 

@@ -9,7 +9,7 @@ use super::clients::{
 use super::fault::{Fault, Prelude};
 use super::plan::Plan;
 use super::trial::{Gap, Trial};
-use super::writes::{self, holders, is_in_answer, read_of, replicas_of};
+use super::writes::{self, is_held, is_in_answer, read_of, replicas_of};
 use super::{cause, leaders};
 use crate::model::action::ActionKind;
 use crate::model::ids::{NodeId, NodeSet};
@@ -180,7 +180,7 @@ impl Baseline {
             acknowledged.push((writer, &self.writes[BEFORE_FAULT]));
         }
         trial.at_risk = acknowledged.iter().map(|(_, write)| (*write).clone()).collect();
-        trial.at_risk.retain(|write| !holders(&run.world, write).is_empty());
+        trial.at_risk.retain(|write| is_held(&run.world, write));
 
         act(&mut run, prelude.map(|_| ActionKind::HealAll).into_iter().collect())?;
         act(&mut run, fault.actions(plan))?;
@@ -188,7 +188,7 @@ impl Baseline {
         let mut calls = self.write_during(plan, &mut run, fault, &mut trial)?;
         acknowledged.extend(self.write_at_rival_primaries(plan, &mut run, &mut trial)?);
         let is_crash = matches!(fault, Fault::Fails(_));
-        trial.at_risk.retain(|write| is_crash && holders(&run.world, write).is_empty());
+        trial.at_risk.retain(|write| is_crash && !is_held(&run.world, write));
         trial.telling_step = run.world.step();
         reserve_note(&mut run)?;
 

@@ -98,6 +98,10 @@ impl Call {
         Call { leaders: leader.map(EndpointSet::of), ..self }
     }
 
+    fn is_answered(&self) -> bool {
+        self.answer.is_some()
+    }
+
     /// The node that served the request; `None` if it is unanswered, or if retries may have reached other
     /// nodes.
     pub fn server(&self) -> Option<NodeId> {
@@ -148,7 +152,7 @@ impl Call {
             };
         };
         for node in active.nodes().iter().filter(|node| reaches(world, client, *node)) {
-            if world.node_view(node).shape != Shape::Double {
+            if world.node_shape(node) != Shape::Double {
                 leaders.remove(node);
             } else if !leaders.contains(node) {
                 leaders.insert(node);
@@ -189,7 +193,7 @@ pub(super) fn wait(run: &mut Run, span_ms: u64) -> Result<(), Phrase> {
 
 /// Runs until all calls have succeeded, but for at most `span_ms`.
 pub(super) fn complete(run: &mut Run, calls: &mut [Call], span_ms: u64) -> Result<(), Phrase> {
-    run_while_open(run, calls, span_ms, 1)
+    run_unless(run, calls, span_ms, &|calls| calls.iter().all(Call::is_answered))
 }
 
 /// Runs until one call has succeeded, but for at most `span_ms`.
@@ -198,19 +202,19 @@ pub(super) fn until_first_answer(
     calls: &mut [Call],
     span_ms: u64,
 ) -> Result<(), Phrase> {
-    run_while_open(run, calls, span_ms, calls.len().max(1))
+    run_unless(run, calls, span_ms, &|calls| {
+        calls.is_empty() || calls.iter().any(Call::is_answered)
+    })
 }
 
-fn run_while_open(
+fn run_unless(
     run: &mut Run,
     calls: &mut [Call],
     span_ms: u64,
-    least: usize,
+    is_over: &dyn Fn(&[Call]) -> bool,
 ) -> Result<(), Phrase> {
     let until_ms = run.world.now_ms() + span_ms;
-    while run.world.now_ms() < until_ms
-        && calls.iter().filter(|it| it.answer.is_none()).count() >= least
-    {
+    while run.world.now_ms() < until_ms && !is_over(calls) {
         run.observer = Active::default();
         run.advance(until_ms)?;
         let active = run.observer.0;
@@ -243,16 +247,16 @@ pub(super) struct Route {
     pub node: NodeId,
 }
 
-/// Finds the client's fastest way to write, by trying the write in copies of the run: at the nearest replica,
-/// at the leader, and wherever these redirect. `None` if none succeeds within `span_ms`.
+/// Finds the client's fastest way to write, by trying the write in copies of the run: at the leader, at the
+/// nearest replica, and wherever these redirect. `None` if none succeeds within `span_ms`.
 pub(super) fn best_route(
     run: &Run,
     client: ClientId,
     write: &Operation,
     span_ms: u64,
 ) -> Result<Option<Route>, Phrase> {
-    let (mut targets, mut tried) = (vec![leader(&run.world), None], EndpointSet::default());
-    let mut routes = Vec::new();
+    let (mut targets, mut tried) = (vec![None, leader(&run.world)], EndpointSet::default());
+    let mut routes: Vec<(bool, Route)> = Vec::new();
     while let Some(target) = targets.pop() {
         let mut copy = run.clone();
         let mut call = Call::new(&mut copy, client, target, write);
@@ -261,7 +265,12 @@ pub(super) fn best_route(
             continue;
         }
         tried.insert(node);
-        complete(&mut copy, std::slice::from_mut(&mut call), span_ms)?;
+        // A redirection to a node that is known to take the write itself cannot give a better route.
+        let is_known =
+            |entry| routes.iter().any(|(is_redirected, it)| !is_redirected && it.node == entry);
+        let is_over =
+            |calls: &[Call]| calls.iter().all(|it| it.is_answered() || is_known(it.entry));
+        run_unless(&mut copy, std::slice::from_mut(&mut call), span_ms, &is_over)?;
         if let Some((_, latency_ms)) = call.answer {
             let access_ms = round_trip_ms(&run.world, client, node).min(latency_ms);
             routes.push((call.entry != node, Route { latency_ms, access_ms, node }));

@@ -17,7 +17,7 @@ const SUCCESSION_QUARTERS: u32 = 16;
 /// The running nodes that consider themselves the leader.
 pub(super) fn claimants(plan: &Plan, world: &World) -> NodeSet {
     let leads = |node: &NodeId| {
-        world.status(*node) == Status::Up && world.node_view(*node).shape == Shape::Double
+        world.status(*node) == Status::Up && world.node_shape(*node) == Shape::Double
     };
     plan.replicas().iter().filter(leads).collect()
 }

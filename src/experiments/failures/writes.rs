@@ -72,11 +72,11 @@ pub(super) fn is_in_answer(write: &Operation, answer: &Outcome, blank: &Outcome)
     }
 }
 
-/// The running nodes whose data, logs or fields show a write.
-pub(super) fn holders(world: &World, write: &Operation) -> NodeSet {
-    let nodes =
+/// True if the data, logs or fields of some running node show a write.
+pub(super) fn is_held(world: &World, write: &Operation) -> bool {
+    let mut nodes =
         (0..world.config().nodes).map(NodeId).filter(|node| world.status(*node) == Status::Up);
-    nodes.filter(|node| shows(&world.node_view(*node), write)).collect()
+    nodes.any(|node| shows(&world.node_view(node), write))
 }
 
 /// True if a node has the write in its data, its logs or its disk, and not merely as a pending request.

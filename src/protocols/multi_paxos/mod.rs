@@ -57,7 +57,7 @@ use crate::model::ids::{ClientId, NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::Operation;
 use crate::model::picture::{NodePicture, Picture};
-use crate::model::view::{Formula, MessageLabel, NodeView, WholeLog};
+use crate::model::view::{Formula, MessageLabel, NodeView, Shape, WholeLog};
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
@@ -254,6 +254,10 @@ impl Protocol for MultiPaxos {
 
     fn view(&self, node: &Node) -> NodeView {
         view::node_view(node)
+    }
+
+    fn shape(&self, node: &Node) -> Shape {
+        view::role_and_shape(node).1
     }
 
     fn disk_view(&self, disk: &Disk) -> NodeView {

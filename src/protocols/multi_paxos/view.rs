@@ -6,13 +6,18 @@ use crate::model::ids::NodeSet;
 use crate::model::view::{Field, LOG_CELLS_MAX, LogCell, LogView, NodeView, Shape, WholeLog};
 use stdx::{Phrase, Say, phrase};
 
-/// The view of a running node.
-pub fn node_view(node: &Node) -> NodeView {
-    let (role, shape) = match node.role {
+/// The name of a running node's role, and its outline.
+pub fn role_and_shape(node: &Node) -> (&'static str, Shape) {
+    match node.role {
         Role::Replica => ("replica", Shape::Plain),
         Role::Candidate(_) => ("candidate", Shape::Dashed),
         Role::Leader(_) => ("leader", Shape::Double),
-    };
+    }
+}
+
+/// The view of a running node.
+pub fn node_view(node: &Node) -> NodeView {
+    let (role, shape) = role_and_shape(node);
     let mut view = disk_fields(&node.disk, Some(&node.decided));
     view.role = role;
     view.shape = shape;

@@ -79,7 +79,7 @@ use crate::model::operation::{
     APPEND, CAS, DELETE, DEQUEUE, ENQUEUE, GET, LOCK, Operation, PUT, STAMP, TRANSFER, UNLOCK,
 };
 use crate::model::picture::{NodePicture, Picture};
-use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
+use crate::model::view::{Formula, MessageLabel, Meter, NodeView, Shape, WholeLog};
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
@@ -317,6 +317,10 @@ impl Protocol for PrimaryBackup {
 
     fn view(&self, node: &Node) -> NodeView {
         view::node_view(node)
+    }
+
+    fn shape(&self, node: &Node) -> Shape {
+        view::role_and_shape(node).1
     }
 
     fn disk_view(&self, disk: &Disk) -> NodeView {

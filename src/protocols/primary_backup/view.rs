@@ -10,17 +10,22 @@ use crate::model::view::{
 use crate::protocol::Cluster;
 use stdx::{Phrase, Say, phrase};
 
+/// The name of a running node's role, and its outline.
+pub fn role_and_shape(node: &Node) -> (&'static str, Shape) {
+    match &node.role {
+        Role::Service(_) => ("view service", Shape::Dotted),
+        Role::Primary(_) => ("primary", Shape::Double),
+        Role::Backup if node.disk.is_acknowledged() => ("backup", Shape::Plain),
+        Role::Backup => ("uninitialised", Shape::Dashed),
+        Role::Idle => ("idle", Shape::Dashed),
+    }
+}
+
 /// What the page shows of a running node: its role, view, updates and replication progress.
 pub fn node_view(node: &Node) -> NodeView {
     let disk = &node.disk;
     let mut view = disk_fields(disk, stable(&node.role));
-    (view.role, view.shape) = match &node.role {
-        Role::Service(_) => ("view service", Shape::Dotted),
-        Role::Primary(_) => ("primary", Shape::Double),
-        Role::Backup if disk.is_acknowledged() => ("backup", Shape::Plain),
-        Role::Backup => ("uninitialised", Shape::Dashed),
-        Role::Idle => ("idle", Shape::Dashed),
-    };
+    (view.role, view.shape) = role_and_shape(node);
     view.badges = badges(disk, disk.is_acknowledged());
     view.volatile = vec![Field::new("role", view.role)];
     match &node.role {

@@ -31,7 +31,7 @@ use crate::model::initial_data::{Owner, Remembered};
 use crate::model::lanes::LaneAdditions;
 use crate::model::operation::Text;
 use crate::model::picture::{NodePicture, Picture};
-use crate::model::view::{Field, MessageLabel, Meter, NodeView, WholeLog};
+use crate::model::view::{Field, MessageLabel, Meter, NodeView, Shape, WholeLog};
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Cluster, Context, Definition, Descriptor, Fault, Protocol, Request, Source};
@@ -256,6 +256,10 @@ impl Protocol for Python {
 
     fn view(&self, node: &Node) -> NodeView {
         view::node_view(node)
+    }
+
+    fn shape(&self, node: &Node) -> Shape {
+        view::role_and_shape(node).1
     }
 
     fn node_picture(&self, local: &LocalState<'_, Self>) -> NodePicture {

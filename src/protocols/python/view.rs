@@ -76,21 +76,28 @@ pub fn shown_value(program: &Program, state: &Graph, place: usize) -> String {
     named(program, &program.fields[place].name, program.printed(state, place + 1))
 }
 
-/// The view of a running node.
-pub fn node_view(node: &Node) -> NodeView {
+/// The name of a running node's role, and its outline.
+pub fn role_and_shape(node: &Node) -> (&'static str, Shape) {
     if node.is_liar {
-        return NodeView { role: "liar", ..NodeView::default() };
+        return ("liar", Shape::Plain);
     }
     let (program, state) = (&node.code.program, &node.state);
-    let mut view = fields_view(program, state);
     let role =
         places(program, "role", ROLES).first().map(|place| program.printed(state, place + 1));
-    view.role = role.and_then(|role| interned::role(&role)).unwrap_or("node");
-    view.shape = match view.role {
-        role if LEADS.contains(&role) => Shape::Double,
-        role if TRIES.contains(&role) => Shape::Dashed,
-        _ => Shape::Plain,
-    };
+    match role.and_then(|role| interned::role(&role)).unwrap_or("node") {
+        role if LEADS.contains(&role) => (role, Shape::Double),
+        role if TRIES.contains(&role) => (role, Shape::Dashed),
+        role => (role, Shape::Plain),
+    }
+}
+
+/// The view of a running node.
+pub fn node_view(node: &Node) -> NodeView {
+    let (role, shape) = role_and_shape(node);
+    if node.is_liar {
+        return NodeView { role, shape, ..NodeView::default() };
+    }
+    let mut view = NodeView { role, shape, ..fields_view(&node.code.program, &node.state) };
     if let Some(failure) = &node.failure {
         view.volatile.push(Field::new("failed", failure));
     }

@@ -72,7 +72,7 @@ pub use state::{Disk, Leader, Node, Role};
 use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::picture::{NodePicture, Picture};
-use crate::model::view::{Formula, MessageLabel, NodeView, WholeLog};
+use crate::model::view::{Formula, MessageLabel, NodeView, Shape, WholeLog};
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::symmetry::Symmetry;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
@@ -327,6 +327,10 @@ impl Protocol for Raft {
 
     fn view(&self, node: &Node) -> NodeView {
         view::node_view(node)
+    }
+
+    fn shape(&self, node: &Node) -> Shape {
+        view::role_and_shape(node).1
     }
 
     fn disk_view(&self, disk: &Disk) -> NodeView {

@@ -8,10 +8,10 @@ use crate::model::view::{
 };
 use stdx::{Say, phrase};
 
-/// What the page shows of a running node: its role, log, commit index and other variables.
-pub fn node_view(node: &Node) -> NodeView {
-    let configuration = &**node.configuration_up_to(u64::MAX).1;
-    let (role, shape) = match node.role {
+/// The name of a running node's role, and its outline.
+pub fn role_and_shape(node: &Node) -> (&'static str, Shape) {
+    let configuration = node.configuration_up_to(u64::MAX).1;
+    match node.role {
         Role::Follower if configuration.electorate().contains(node.id) => {
             ("follower", Shape::Plain)
         }
@@ -20,7 +20,13 @@ pub fn node_view(node: &Node) -> NodeView {
         Role::PreCandidate { .. } => ("pre-candidate", Shape::Dotted),
         Role::Candidate { .. } => ("candidate", Shape::Dashed),
         Role::Leader(_) => ("leader", Shape::Double),
-    };
+    }
+}
+
+/// What the page shows of a running node: its role, log, commit index and other variables.
+pub fn node_view(node: &Node) -> NodeView {
+    let configuration = &**node.configuration_up_to(u64::MAX).1;
+    let (role, shape) = role_and_shape(node);
     let log = &node.disk.log;
     let mut view = disk_fields(&node.disk, node.commit);
     view.role = role;
