@@ -19,7 +19,7 @@ fn main() {
     }
 }
 
-/// In a checkout, pkg/ is here and contains the other two crates. From a registry, each lies elsewhere.
+/// In a checkout, pkg/ is here and contains the other crates. From a registry, each lies elsewhere.
 fn locate_pkg() {
     let root = PathBuf::from(std::env::var_os("CARGO_MANIFEST_DIR").expect("Cargo sets it"));
     // With an absolute path, Cargo runs this script again after the checkout was moved or copied. It does not
@@ -31,6 +31,7 @@ fn locate_pkg() {
     } else {
         println!("cargo::rustc-env=PKG_FOLDER={}", pkg::FOLDER);
         println!("cargo::rustc-env=MANUAL_FOLDER={}", manual::FOLDER);
+        println!("cargo::rustc-env=PAGE_FOLDER={}", page::FOLDER);
         println!("cargo::rustc-env=SUBJECTS_FOLDER={}", subjects::FOLDER);
         println!("cargo::rustc-cfg=separate_crates");
     }

@@ -34,6 +34,7 @@ function workspace(context) {
     "pkg/node.js",
     "pkg/Cargo.toml",
     "pkg/manual/lib.rs",
+    "pkg/page/lib.rs",
     "pkg/subjects/lib.rs",
   ])
     write(`package/${path}`, "1");

@@ -43,9 +43,12 @@ pub const LICENCES: &str = "THIRD-PARTY-LICENSES.txt";
 const LISTS: [&str; 5] =
     ["thumbnails.json", "lessons.json", "questions.json", "search.json", "endings.json"];
 
-/// True for the files that make pkg/ and pkg/subjects/ crates. No site has them.
+/// True for the files that make crates of pkg/, pkg/page/ and pkg/subjects/. No site has them.
 pub fn is_crate_file(name: &str) -> bool {
-    let name = name.strip_prefix(&format!("{FETCHED}/")).unwrap_or(name);
+    let name = match name.split_once('/') {
+        Some(("page" | FETCHED, file)) => file,
+        _ => name,
+    };
     ["Cargo.toml", "LICENSE-APACHE", "LICENSE-MIT", "README.md", "lib.rs"].contains(&name)
 }
 

@@ -26,6 +26,8 @@ pub static FOLDERS: &[(&str, Dir<'_>)] = &[
     #[cfg(separate_crates)]
     ("/pkg/manual/", include_dir!("$MANUAL_FOLDER")),
     #[cfg(separate_crates)]
+    ("/pkg/page/", include_dir!("$PAGE_FOLDER")),
+    #[cfg(separate_crates)]
     ("/pkg/subjects/", include_dir!("$SUBJECTS_FOLDER")),
 ];
 

@@ -1,4 +1,4 @@
-//! Writes the files that make crates of pkg/ and two of its folders. The binary embeds those folders, and
+//! Writes the files that make crates of pkg/ and three of its folders. The binary embeds those folders, and
 //! crates.io limits the size of each crate.
 
 use anyhow::Result;
@@ -7,9 +7,10 @@ use super::Files;
 use crate::project::Project;
 
 /// The folder, the name and the contents of each crate.
-const CRATES: [(&str, &str, &str); 3] = [
+const CRATES: [(&str, &str, &str); 4] = [
     ("pkg", "pkg", "The WebAssembly modules and bundled scripts"),
     ("pkg/manual", "manual", "The built manual"),
+    ("pkg/page", "page", "The bundled main page"),
     ("pkg/subjects", "subjects", "The Python models"),
 ];
 const LICENCES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];

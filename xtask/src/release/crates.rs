@@ -7,8 +7,8 @@ use xshell::{Shell, cmd};
 
 use crate::project::{Project, text};
 
-/// Four fifths of the 10 MiB that crates.io accepts, so that no urgent release has to make room first.
-const ARCHIVE_BYTES_MAX: u64 = (10 << 20) / 5 * 4;
+/// Three quarters of the 10 MiB that crates.io accepts, so that no urgent release has to make room first.
+const ARCHIVE_BYTES_MAX: u64 = (10 << 20) / 4 * 3;
 
 /// Fails if a crate lacks a file that it needs, or is too large.
 pub fn check(project: &Project) -> Result<()> {
@@ -69,7 +69,7 @@ mod tests {
 
     /// Without the lock files, of some 20 KB, Cargo needs no registry.
     #[test]
-    fn every_crate_has_a_fifth_of_its_limit_free() {
+    fn every_crate_has_a_quarter_of_its_limit_free() {
         let options = ["--no-verify", "--exclude-lockfile", "--offline", "--quiet"];
         package(&Project::open().unwrap(), &options).unwrap();
     }

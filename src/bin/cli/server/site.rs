@@ -223,7 +223,9 @@ fn is_page(path: &str) -> bool {
 /// True for the files that turn pkg/ and its subfolders into crates, and for those that Cargo adds to a
 /// crate.
 fn is_crate_file(path: &str) -> bool {
-    let Some(("/pkg" | "/pkg/manual" | "/pkg/subjects", name)) = path.rsplit_once('/') else {
+    let Some(("/pkg" | "/pkg/manual" | "/pkg/page" | "/pkg/subjects", name)) =
+        path.rsplit_once('/')
+    else {
         return false;
     };
     [".cargo", "Cargo.", "LICENSE-", "README.", "lib.rs"]
@@ -422,6 +424,7 @@ mod tests {
             "/..\\Cargo.toml",
             "/pkg/Cargo.toml",
             "/pkg/manual/lib.rs",
+            "/pkg/page/lib.rs",
             "/pkg/subjects/lib.rs",
         ];
         for site in [Site::new(), on_disk(Scripts::Sources)] {
