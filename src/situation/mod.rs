@@ -27,6 +27,7 @@ use crate::world::World;
 use acknowledged::Danger;
 use job::{Job, Verdict};
 use lab::{Lab, Undecided};
+use probe::chosen;
 use remedy::{Failure, Remedy};
 pub use words::Sentences;
 
@@ -95,15 +96,37 @@ async fn assess(lab: &Lab, world: World, play: &Play) -> Result<Option<Situation
             (world, has_changed) = (later, true);
         }
     }
+    let mut remedy = None;
+    if let Some(failure) = Failure::of(&jobs, &verdicts)
+        && let Ok((found, later)) = lasting_remedy(lab, failure, &world).await
+    {
+        remedy = Some(found);
+        has_changed |= later.is_some();
+        world = later.unwrap_or(world);
+    }
     let holds_earlier = steady.first.step() == world.step()
-        || !has_changed && job::verdicts(lab, &jobs, &steady.first).await? == verdicts;
+        || !has_changed
+            && chosen(&steady.first) == chosen(&world)
+            && job::verdicts(lab, &jobs, &steady.first).await.is_ok_and(|it| it == verdicts);
     let danger = acknowledged::danger(lab, &world, &verdicts).await.ok().flatten();
-    let remedy = match Failure::of(&jobs, &verdicts) {
-        Some(failure) => remedy::find(lab, failure, &world).await.ok(),
-        None => None,
-    };
     // The risk of losing a write was tested only in `world`, so it cannot be claimed for earlier steps.
     let from = if holds_earlier && danger.is_none() { steady.first.step() } else { world.step() };
     let calm_from = steady.calm.map(|calm| calm.step());
     Ok(Some(Situation { from, calm_from, world, verdicts, remedy, danger }))
+}
+
+/// A repair may help only while a message is still in flight, and a reader would come too late for it. Such a
+/// remedy is replaced by that of a later world, which is returned with it.
+async fn lasting_remedy(
+    lab: &Lab,
+    failure: Failure<'_>,
+    world: &World,
+) -> Result<(Remedy, Option<World>), Undecided> {
+    let found = remedy::find(lab, failure.clone(), world).await?;
+    let mut later = world.clone();
+    lab.run_round(&mut later).await?;
+    if remedy::still_helps(lab, failure.clone(), &found, &later).await? {
+        return Ok((found, None));
+    }
+    Ok((remedy::find(lab, failure, &later).await?, Some(later)))
 }

@@ -3,7 +3,7 @@
 use super::lab::{Lab, Undecided};
 use crate::model::action::ActionKind;
 use crate::model::ids::{ClientId, Endpoint, NodeId};
-use crate::model::operation::{Operation, Outcome};
+use crate::model::operation::{Operation, Outcome, Text};
 use crate::world::{Status, World};
 use stdx::Phrase;
 
@@ -18,6 +18,18 @@ pub(super) fn is_served(operation: &Operation, outcome: &Outcome) -> bool {
         Outcome::Refused => matches!(operation, Operation::Lock { .. } | Operation::Unlock { .. }),
         _ => true,
     }
+}
+
+/// The value with which proposals have been answered; `None` if none was, or if the answers differ.
+pub(super) fn chosen(world: &World) -> Option<&Text> {
+    let mut values = world.history().records().iter().filter_map(|record| {
+        match (&record.operation, &record.completion.as_ref()?.outcome) {
+            (Operation::Propose { .. }, Outcome::Found(value)) => Some(value),
+            _ => None,
+        }
+    });
+    let first = values.next()?;
+    values.all(|value| value == first).then_some(first)
 }
 
 pub(super) fn nodes_where(world: &World, test: impl Fn(NodeId) -> bool) -> Vec<NodeId> {

@@ -62,6 +62,26 @@ pub(super) async fn find(
     Ok(Remedy::Together { repairs: needed, is_needed, is_simultaneous })
 }
 
+/// True if each way out that `remedy` names also ends the failure in the world `later`.
+pub(super) async fn still_helps(
+    lab: &Lab,
+    mut failure: Failure<'_>,
+    remedy: &Remedy,
+    later: &World,
+) -> Result<bool, Undecided> {
+    let ways = match remedy {
+        Remedy::NoFault | Remedy::Incurable => return Ok(true),
+        Remedy::Any { repairs, .. } => repairs.chunks(1),
+        Remedy::Together { repairs, .. } => repairs.chunks(repairs.len()),
+    };
+    for repairs in ways {
+        if !failure.ends_after(lab, later, repairs).await? {
+            return Ok(false);
+        }
+    }
+    Ok(true)
+}
+
 /// The recovery of a site restarts its nodes, so they are no repairs of their own.
 fn possible_repairs(world: &World) -> Vec<ActionKind> {
     let mut possible = repairs(world);
@@ -84,6 +104,7 @@ async fn repaired(lab: &Lab, world: &World, repairs: &[ActionKind]) -> Result<Wo
 }
 
 /// The failed jobs that are reported together in one clause, such as a write and a read.
+#[derive(Clone)]
 pub(super) struct Failure<'a> {
     failed: Vec<(&'a Job<'a>, &'a Claim)>,
     /// True once some repairs have ended the failure of only some of the jobs.

@@ -3,7 +3,7 @@
 use super::Situation;
 use super::acknowledged::{Danger, Miss};
 use super::job::{Claim, Verdict};
-use super::probe::{nodes_where, running};
+use super::probe::{chosen, nodes_where, running};
 use super::remedy::Remedy;
 use super::steady::leaders;
 use crate::model::action::ActionKind;
@@ -48,7 +48,7 @@ impl Situation {
             world
                 .violations()
                 .first()
-                .map(|it| phrase!("An invariant was violated at step {0}", it.step)),
+                .map(|it| phrase!("A guarantee was broken at step {0}", it.step)),
         );
         (clauses.iter().map(|clause| phrase!("{0}.", *clause)).collect(), failure)
     }
@@ -69,7 +69,10 @@ impl Situation {
     fn successes(&self, language: Language) -> Vec<Phrase> {
         let others =
             self.verdicts.iter().filter(|it| it.works && !matches!(it.claim, Claim::Request(..)));
-        let served = requests(&self.operations(true), true);
+        let served = match chosen(&self.world).filter(|_| self.world.violations().is_empty()) {
+            Some(value) => Some(phrase!("“{0}” is chosen", value)),
+            None => requests(&self.operations(true), true),
+        };
         served.into_iter().chain(others.flat_map(|it| self.clauses(it, language))).collect()
     }
 
@@ -132,7 +135,7 @@ fn requests(operations: &[&Operation], works: bool) -> Option<Phrase> {
         ([Get { .. }], false) => phrase!("No read of {0} succeeds", key),
         ([Transfer { .. }], true) => phrase!("A new transfer can commit"),
         ([Transfer { .. }], false) => phrase!("No new transfer commits"),
-        ([Propose { .. }], true) => phrase!("A client that proposes learns the chosen value"),
+        ([Propose { .. }], true) => phrase!("A new proposal gets an answer"),
         ([Propose { .. }], false) => phrase!("No proposal is answered"),
         ([Lock { .. } | Unlock { .. }], true) => {
             phrase!("Requests to lock and unlock are answered")

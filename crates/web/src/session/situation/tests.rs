@@ -4,7 +4,7 @@
 use crate::session::Session;
 use consensus_playground::model::action::ActionKind;
 use consensus_playground::model::ids::NodeId;
-use consensus_playground::scenario::Language;
+use consensus_playground::scenario::{Language, presets};
 use consensus_playground::timeline::BranchId;
 
 const RAFT: &str = "protocol raft\nnodes 5\nclients 2\ntimeout n1 election\n\
@@ -29,6 +29,24 @@ fn said_in(session: &mut Session, language: Language) -> String {
 
 fn said(text: &str) -> String {
     said_in(&mut at_end(text), Language::En)
+}
+
+#[test]
+fn a_chosen_value_is_named_from_the_step_at_which_a_client_learns_it() {
+    let mut session = at_end(presets::find("paxos/play").unwrap().text);
+    assert!(!said_in(&mut session, Language::En).contains("chosen"));
+    session.timeline_mut().run_until(1000);
+    assert_eq!(said_in(&mut session, Language::En), "“tea” is chosen.");
+}
+
+#[test]
+fn a_repair_that_helps_only_while_a_message_is_in_flight_is_not_offered() {
+    let text = presets::find("written/wal-play").unwrap().text;
+    let mut session = at_end(&text.replacen("\nmove ", "\npartition n3\n\nmove ", 1));
+    assert!(!said_in(&mut session, Language::En).contains("until the network heals"));
+    session.timeline_mut().run_until(1000);
+    let later = said_in(&mut session, Language::En);
+    assert!(later.ends_with("Repairs alone would not change that."), "{later}");
 }
 
 #[test]
