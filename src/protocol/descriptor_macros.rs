@@ -114,6 +114,14 @@ pub struct TimerKind {
     pub text: &'static str,
 }
 
+impl TimerKind {
+    /// The name as a sentence has it: source code writes `view_change` for “view change”.
+    pub fn words(&self) -> stdx::Phrase {
+        let name = stdx::Say::said(&self.name);
+        if self.name.contains('_') { name.excerpt(&self.name.replace('_', " ")) } else { name }
+    }
+}
+
 /// A command that an operator can give to one node, with another node as its argument.
 #[derive(Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]

@@ -175,7 +175,7 @@ pub(super) fn timer(
     let [old, new] = [before, after].map(|world| world.timers(step.node));
     let fired = if let Event::Timer(timer) = step.event { Some(timer) } else { None };
     if let Some(armed) = new.iter().find(|it| !old.contains(it) || Some(it.timer) == fired) {
-        let name = after.descriptor().timers[usize::from(armed.timer.0)].name;
+        let name = after.descriptor().timers[usize::from(armed.timer.0)].words();
         return Some(match old.iter().any(|it| it.timer == armed.timer) {
             true if Some(armed.timer) == fired => phrase!("has nothing to do yet"),
             true => phrase!("restarts its {0} timer", name),
@@ -185,6 +185,6 @@ pub(super) fn timer(
     let stopped = old.iter().find(|it| !new.contains(it) && Some(it.timer) != fired)?;
     Some(phrase!(
         "stops its {0} timer",
-        after.descriptor().timers[usize::from(stopped.timer.0)].name
+        after.descriptor().timers[usize::from(stopped.timer.0)].words()
     ))
 }

@@ -159,7 +159,7 @@ pub(super) fn opening(
             phrase!(
                 "{0}’s {1} timer fires",
                 node,
-                before.descriptor().timers[usize::from(timer.0)].name
+                before.descriptor().timers[usize::from(timer.0)].words()
             )
         }
         Event::Command(index, argument) => {

@@ -14,7 +14,7 @@ pub fn upcoming(world: &World, action: &ActionKind) -> Phrase {
             phrase!(
                 "{0}’s {1} timer fires",
                 node,
-                world.descriptor().timers[usize::from(timer.0)].name
+                world.descriptor().timers[usize::from(timer.0)].words()
             )
         }
         ActionKind::Crash(node) => phrase!("{0} crashes", node),

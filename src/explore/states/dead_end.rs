@@ -81,22 +81,31 @@ impl Worlds {
         let name = format!("eventually_{}", goal.name);
         let world = if is_dead_end { state.stuttered().world() } else { state.world() };
         let reason = world.reason_against(goal).unwrap_or_default();
+        // The part before the colon becomes the run's headline, so it names no function.
         let why = match (is_dead_end, is_stability(goal)) {
             (true, _) if self.has_successor(state, Scope::All) => {
-                phrase!("Nothing more has to happen, and {0} is false: {1}", name, reason)
+                phrase!(
+                    "Nothing more has to happen, and the goal is not reached: {0} is false. {1}",
+                    name,
+                    reason
+                )
             }
             (true, _) => {
-                phrase!("Nothing can happen any more, and {0} is false: {1}", name, reason)
+                phrase!(
+                    "Nothing can happen any more, and the goal is not reached: {0} is false. {1}",
+                    name,
+                    reason
+                )
             }
             (false, false) => {
                 phrase!(
-                    "The loop can repeat for ever, and {0} is never true in it: {1}",
+                    "The loop can repeat for ever without reaching the goal: {0} is never true in it. {1}",
                     name,
                     reason
                 )
             }
             (false, true) => phrase!(
-                "The loop can repeat for ever, and {0} is false at each start of it: {1}",
+                "The loop can repeat for ever, and the goal does not last: {0} is false at each start. {1}",
                 name,
                 reason
             ),

@@ -156,7 +156,7 @@ fn describe(event: &mut LaneEvent, before: &World, action: &ActionKind, world: &
         }
         ActionKind::Duplicate(id) => event.copied = Some(id.0),
         ActionKind::Fire { timer, .. } => {
-            event.cause = descriptor.timers[usize::from(timer.0)].name.into();
+            event.cause = descriptor.timers[usize::from(timer.0)].words();
         }
         _ if let Some(call) = action.command_call() => {
             event.cause = descriptor.commands[usize::from(call.command)].name.into();
