@@ -73,7 +73,7 @@ impl Session {
     ///
     /// The line cannot be parsed, or the resulting scenario cannot be run.
     pub fn changed(&self, line: &str) -> Result<String, SessionError> {
-        let origin = self.origin()?;
+        let origin = self.origin_draft();
         let mut scenario = with_line(&origin, line)?;
         // A published scenario's words may quote its settings, and tell of events that no longer happen.
         if self.has_inherited_title() && scenario.config != origin.config {

@@ -9,11 +9,14 @@ use super::{Session, SessionError};
 use consensus_playground::scenario::{DEPARTURE, Scenario, Step};
 use consensus_playground::timeline::{BranchId, Moment};
 
+/// In their own setup, an author's steps may be long. A link could still name steps that never end.
+const OWN_STEPS_WORK_MAX: u64 = 100 * STEPS_WORK_MAX;
+
 fn is_remark(step: &Step) -> bool {
     matches!(step, Step::Note(..) | Step::Expect(_))
 }
 
-/// `steps`, with the notes and expectations of `narrated` as far as that takes the same steps.
+/// Inserts the notes and expectations of `narrated` into `steps`, up to the first step at which they differ.
 fn with_remarks_of(narrated: &[Step], steps: Vec<Step>) -> Vec<Step> {
     let mut rest = steps.into_iter().filter(|step| !is_remark(step)).peekable();
     let is_shared = |step: &&Step| is_remark(step) || rest.next_if_eq(step).is_some();
@@ -29,11 +32,14 @@ impl Session {
 
     /// The origin. With moves or goals, it opens at the end of its steps.
     pub(super) fn origin(&self) -> Result<Scenario, SessionError> {
-        if !self.has_play() {
-            return Ok(self.before_first_action());
-        }
+        let draft = self.origin_draft();
+        if self.has_play() { self.with_start_steps(draft) } else { Ok(draft) }
+    }
+
+    /// The origin, except that a run with moves or goals still needs [`Self::with_start_steps`].
+    pub(super) fn origin_draft(&self) -> Scenario {
         let opened = Moment { branch: BranchId(0), index: self.timeline.own_length() };
-        self.with_start_steps(self.export(opened))
+        if self.has_play() { self.export(opened) } else { self.before_first_action(opened) }
     }
 
     /// Gives a scenario those steps of this run's `start` block that are possible in its setup.
@@ -41,8 +47,11 @@ impl Session {
         let start = self.timeline.scenario().start()?;
         let is_same = run.config == start.config;
         let narrated = std::mem::take(&mut run.steps);
-        run.open_at =
-            adapt_steps(&start, &mut run, if is_same { u64::MAX } else { STEPS_WORK_MAX })?;
+        run.open_at = adapt_steps(
+            &start,
+            &mut run,
+            if is_same { OWN_STEPS_WORK_MAX } else { STEPS_WORK_MAX },
+        )?;
         run.steps = with_remarks_of(&narrated, run.steps);
         if is_same {
             run.title = without_changed_mark(run.title);
@@ -50,12 +59,10 @@ impl Session {
         Ok(run)
     }
 
-    /// Without a `start` block, only the reader's own record or the note that a link has at the first action
-    /// tells the reader's steps from the author's.
-    fn before_first_action(&self) -> Scenario {
-        let scenario = self.timeline.scenario();
-        let opened = Moment { branch: BranchId(0), index: self.timeline.own_length() };
-        let mut origin = scenario.clone();
+    /// The scenario up to the reader's first action. This session has a record of that action if it was taken
+    /// here. A link marks it with the note [`DEPARTURE`].
+    fn before_first_action(&self, opened: Moment) -> Scenario {
+        let mut origin = self.timeline.scenario().clone();
         if let Some(first) = self.first_change(opened) {
             origin.steps = self.timeline.export(Moment { index: first.index - 1, ..first }).steps;
         }

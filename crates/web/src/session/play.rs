@@ -58,6 +58,8 @@ pub(crate) struct GoalView {
 pub(super) struct PlayState {
     pub play: Rc<Play>,
     trackers: Vec<Option<Tracker>>,
+    /// The step at which the origin opens, once it has been asked for. Finding it replays the origin.
+    opening: Option<u64>,
     /// The `Watch` of `situation.rs`. The type is erased, so that moves and goals can load without that code.
     pub watch: Option<Box<dyn Any>>,
 }
@@ -76,7 +78,7 @@ impl Session {
                 let challenges =
                     play.challenges.iter().filter(|_| scenario.config.nodes <= TILED_NODES_MAX);
                 let trackers = challenges.map(|it| it.tracker(scenario).ok()).collect();
-                Box::new(PlayState { play: Rc::new(play), trackers, watch: None })
+                Box::new(PlayState { play: Rc::new(play), trackers, opening: None, watch: None })
             }
         };
         let result = task(self, &mut state);
@@ -135,8 +137,12 @@ impl Session {
     /// True if it is too late for challenge `id` at step `index`: its solution reaches the goal from the end
     /// of the scenario's scripted steps, but not from that step of the current branch.
     pub(crate) fn is_late(&mut self, id: &str, index: u64) -> Result<bool, SessionError> {
-        let opening = self.origin()?.open_at;
-        self.with_play(|Session { timeline, .. }, PlayState { play, .. }| {
+        self.with_play(|session, PlayState { play, opening, .. }| {
+            let opening = match *opening {
+                Some(known) => known,
+                None => *opening.insert(session.origin()?.open_at),
+            };
+            let timeline = &session.timeline;
             let index = index.min(timeline.cursor().index);
             Ok(play
                 .challenges
