@@ -10,12 +10,13 @@ async function slicesOf(context, { cells, cellStates, stateMs, viewMs }) {
   let [nowMs, done, left] = [0, 0, cellStates];
   const slices = [];
   context.mock.method(performance, "now", () => nowMs);
-  async function ask(_request, { states = 0 }) {
+  async function ask(request, { states = 0 }) {
     const searched = Math.min(states, left);
     slices.push(searched);
-    nowMs += searched * stateMs + viewMs(done);
+    nowMs += request === "advance" ? searched * stateMs : viewMs(done);
     left -= searched;
     if (left === 0) [done, left] = [done + 1, cellStates];
+    if (request === "advance") return done === cells ? null : done;
     const stateOf = (_, cell) => ({ state: cell === done ? "searching" : "other" });
     return { isDone: done === cells, cells: Array.from({ length: cells }, stateOf) };
   }
@@ -26,9 +27,10 @@ async function slicesOf(context, { cells, cellStates, stateMs, viewMs }) {
   return slices;
 }
 
-test("a large table of small cells takes about one request for each, however long its view takes", async (context) => {
+test("a large table of small cells takes about one request for each, and few views", async (context) => {
   const slices = await slicesOf(context, { cells: 288, cellStates: 265, stateMs: 0.01, viewMs: (done) => done });
-  assert.ok(slices.length < 300, `${slices.length} requests`);
+  assert.ok(slices.length < 305, `${slices.length} requests`);
+  assert.ok(slices.filter((states) => states === 0).length < 10);
 });
 
 test("costly states are still searched in short slices", async (context) => {

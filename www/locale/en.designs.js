@@ -8,7 +8,7 @@ export default {
   "designs.holds": "holds",
   "designs.undecided": "undecided",
   "designs.hint": "Choose a ✗ to watch its shortest run.",
-  "designs.lines": "The lines of this table",
+  "designs.lines": "What was searched",
   "designs.all": "All cells",
   "designs.failed": "The table could not be searched: {why}",
 };

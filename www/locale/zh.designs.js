@@ -9,7 +9,7 @@ export default {
   "designs.holds": "成立",
   "designs.undecided": "未判定",
   "designs.hint": "选择一个 ✗ 即可观看它的最短运行。",
-  "designs.lines": "这张表的配置行",
+  "designs.lines": "搜索了什么",
   "designs.all": "所有单元格",
   "designs.failed": "无法搜索这张表：{why}",
 };

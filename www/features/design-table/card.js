@@ -21,7 +21,7 @@ export class DesignCard {
   #details = h("details", null, this.#summary, this.#lines);
   #results = h(
     "div",
-    null,
+    { class: "designs-results" },
     h("div", { class: "designs-scroll" }, this.#table.element),
     h("div", { class: "designs-notes" }, this.#notes, this.#details),
   );
@@ -92,7 +92,6 @@ export class DesignCard {
       this.#lines,
       lines.flatMap(([name, own]) => [h("dt", null, name), h("dd", null, own)]),
     );
-    this.#details.hidden = lines.length === 0;
   }
 
   /** @param {number} cell */

@@ -2,7 +2,8 @@
 
 /** @import { TableView } from "../../../crates/web/types/design-table.js" */
 /**
- * @typedef {{start: TableView, advance: TableView, view: TableView, scenario: string | null}} Answers
+ * `advance` returns the cell that is searched next, or null once all are decided.
+ * @typedef {{start: TableView, advance: number | null, view: TableView, scenario: string | null}} Answers
  * @typedef {object} Searcher a core that holds one table
  * @property {<Request extends keyof Answers>(request: Request, fields: object, text?: string) => Promise<Answers[Request]>} ask
  * @property {() => void} end
@@ -11,6 +12,8 @@
 const FIRST_SLICE_STATES = 50;
 /** The limit of a later cell's first slice. Its states may cost far more than those of the cell before. */
 const NEW_CELL_STATES_MAX = 500;
+/** The view of a large table costs more than the search of one of its cells. */
+const VIEW_EVERY_MS = 150;
 
 export class TableSource {
   /**
@@ -46,23 +49,16 @@ export class TableSource {
       const searcher = (this.#searcher ??= this.newSearcher());
       const opening = (this.#opening = searcher.ask("start", {}, text));
       opening.catch(() => searcher === this.#searcher && this.#endSearcher());
-      let [view, states] = [await opening, FIRST_SLICE_STATES];
-      /** The time of an answer without a search. It grows with the table, and a smaller slice does not shorten it. */
-      let viewMs = 0;
+      let view = await opening;
+      const slice = { states: FIRST_SLICE_STATES, cell: view.cells.findIndex(({ state }) => state === "searching") };
       while (ticket === this.#ticket) {
-        const present = presentOf(view);
         [this.view, this.isStarting] = [view, false];
         this.onChange();
         if (view.isDone) break;
-        const began = performance.now();
-        view = await searcher.ask("advance", { states });
-        const tookMs = performance.now() - began;
-        if (ticket === this.#ticket && tookMs - viewMs >= this.sliceMs) viewMs = await timeOfView(searcher);
-        // A slice that ends its cell was cut short, so it does not show that a larger one would fit.
-        const isCellDone = presentOf(view) !== present;
-        if (tookMs - viewMs >= this.sliceMs) states = Math.ceil(states / 2);
-        else if (!isCellDone) states *= 2;
-        if (isCellDone) states = Math.min(states, NEW_CELL_STATES_MAX);
+        const viewDueMs = performance.now() + VIEW_EVERY_MS;
+        do await this.#advance(searcher, slice);
+        while (ticket === this.#ticket && slice.cell >= 0 && performance.now() < viewDueMs);
+        if (ticket === this.#ticket) view = await searcher.ask("view", {});
       }
     } catch (error) {
       if (ticket !== this.#ticket) return;
@@ -70,6 +66,21 @@ export class TableSource {
       this.error = error;
       this.onChange();
     }
+  }
+
+  /**
+   * Searches one slice, and adapts the size of the next to the time that it took.
+   * @param {Searcher} searcher @param {{states: number, cell: number}} slice `cell` is -1 once all are decided
+   */
+  async #advance(searcher, slice) {
+    const began = performance.now();
+    const cell = (await searcher.ask("advance", { states: slice.states })) ?? -1;
+    // A slice that ends its cell was cut short, so it does not show that a larger one would fit.
+    const isCellDone = cell !== slice.cell;
+    if (performance.now() - began >= this.sliceMs) slice.states = Math.ceil(slice.states / 2);
+    else if (!isCellDone) slice.states *= 2;
+    if (isCellDone) slice.states = Math.min(slice.states, NEW_CELL_STATES_MAX);
+    slice.cell = cell;
   }
 
   /**
@@ -90,14 +101,4 @@ export class TableSource {
     this.#searcher?.end();
     [this.#searcher, this.#opening] = [null, Promise.resolve()];
   }
-}
-
-/** @param {TableView} view */
-const presentOf = ({ cells }) => cells.findIndex(({ state }) => state === "searching");
-
-/** @param {Searcher} searcher */
-async function timeOfView(searcher) {
-  const began = performance.now();
-  await searcher.ask("view", {});
-  return performance.now() - began;
 }

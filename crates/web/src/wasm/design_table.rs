@@ -43,10 +43,12 @@ pub fn table_answer(fields: &str, text: &str) -> Result<JsValue, JsValue> {
             (None, Some(search)) if fields.get("request") != "end" => search,
             (None, _) => return Ok(JsValue::NULL),
         };
-        if fields.get("request") == "advance" {
-            search.advance(number("states").into());
-        }
         let answer = match fields.get("request") {
+            // The view of a large table costs more than the search of one of its cells.
+            "advance" => {
+                search.advance(number("states").into());
+                plain(&search.present().map(|cell| cell as u32))
+            }
             "scenario" => match search.run(number("cell") as usize) {
                 Ok(run) => plain(&run.as_ref().map(consensus_playground::scenario::text::print)),
                 Err(why) => Err(thrown(SessionError::text(why))),
