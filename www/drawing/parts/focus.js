@@ -11,7 +11,7 @@ import { flightsAt } from "../flights.js";
  */
 
 /** The maximum number of messages in a paused picture before it counts as crowded. */
-const UNCROWDED_MAX = { wide: 6, narrow: 3 };
+const UNCROWDED_MAX = { wide: 12, narrow: 6 };
 
 /** True for the message that the present step delivered or lost. @param {Trace} trace */
 export const isOfPresentStep = ({ label }) => label.priority === "required";
@@ -69,10 +69,9 @@ export function emphasisOf(space) {
   };
   const max = UNCROWDED_MAX[isNarrow ? "narrow" : "wide"];
   const stepCount = sent.length + Number(figure.traces.some(isOfPresentStep));
-  // After a step that sends nothing, such as a drop, the reader is likely to choose among the other messages.
-  const isCrowd = stepCount + others.length > (isAboutStep(space) && sent.length > 0 ? max : 2 * max);
-  const announced = examplesOf(sent).slice(0, max);
-  const examples = isCrowd ? examplesOf(others.slice(0, 4 * max)).slice(0, Math.max(0, max / 2 - stepCount)) : [];
+  const isCrowd = stepCount + others.length > max;
+  const announced = examplesOf(sent).slice(0, max / 2);
+  const examples = isCrowd ? examplesOf(others.slice(0, 2 * max)).slice(0, Math.max(0, max / 4 - stepCount)) : [];
   return (flight) =>
     isJustSent(space, flight)
       ? { isAnnounced: announced.includes(flight.id) }

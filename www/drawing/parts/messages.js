@@ -5,7 +5,6 @@ import {
   centreOf,
   clamp,
   contains,
-  crossesRect,
   distance,
   distanceToPath,
   inflate,
@@ -32,10 +31,9 @@ import { extentOnRoute, fractionNear, positionsOnRoute, travelRange } from "./ro
  * @import { Appearance } from "./message.js"
  * @import { Link, Network } from "./network.js"
  *
- * @typedef {Appearance & {route: Route, stop: number, barred: Route[], avoid: Point[][],
+ * @typedef {Appearance & {route: Route, stop: number, avoid: Point[][],
  *   ranges: Map<number, [number, number]>}} RoutedMessage `stop` is the fraction of the route at which the message ends;
- *   on a `barred` route the label would seem to belong to the present step; the label keeps off the paths of `avoid`
- *   if it can; `ranges` has the travel range for each width of label
+ *   the label keeps off the paths of `avoid` if it can; `ranges` has the travel range for each width of label
  *
  * @typedef {object} Traveller a message in one animation frame
  * @property {Flight} flight
@@ -74,15 +72,17 @@ export function addMessages(context, network, options = {}) {
         look.fill = periodColour(context.figure.tiles[flight.to]?.colour ?? 0);
       const isFaint = look.isFaint || Boolean(!look.isWanted && !look.isJustSent && options.isFaint?.(flight));
       const stop = barrierStop(context, flight, route.points, barriers) ?? 1;
-      const barred = look.recedes ? stepRoutes : [];
-      const avoid = route.avoid ?? rivalPaths(context, network, stepLinks, flight);
+      // On a route of the present step, the label of another message would seem to belong to that step.
+      const avoid = [
+        ...(route.avoid ?? rivalPaths(context, network, stepLinks, flight)),
+        ...(look.recedes ? stepRoutes.map(({ points }) => points) : []),
+      ];
       messages.set(flight.id, {
         ...look,
         ...options.adapt?.(look),
         isFaint,
         route,
         stop,
-        barred,
         avoid,
         ranges: new Map(),
       });
@@ -107,7 +107,7 @@ export function addMessages(context, network, options = {}) {
     }
     for (const traveller of labelled) {
       const { flight, pill, message, queue } = traveller;
-      if (pill || message.isWanted || message.recedes) continue;
+      if (pill || message.isWanted) continue;
       // In a timed run, the labels of messages with equal progress may stand in any order.
       if (!context.isManual)
         traveller.queue = queue.filter((it) => it === traveller || it.flight.progress !== flight.progress);
@@ -177,7 +177,7 @@ const rankOf = ({ flight, message }) =>
 /** @type {(context: Context, scene: SceneBuilder, traveller: Traveller, spills?: boolean) => void} */
 function placePill(context, scene, traveller, spills) {
   const { flight, message, queue } = traveller;
-  const { route, stop, barred, ranges } = message;
+  const { route, stop, ranges } = message;
   const point = pointAlong(route.points, Math.min(stop, mix(...(route.labelRange ?? [0, 1]), flight.progress)));
   const [min, max] = (!spills && route.labelRange) || [0, 1];
   const limits = limitsOf(traveller, stop < min ? 0 : min, Math.min(stop, max));
@@ -192,9 +192,7 @@ function placePill(context, scene, traveller, spills) {
       const pitch = Math.min(extent, (end - start) / (queue.length - 1));
       wanted = clamp(wanted, start + (queue.length - 1 - ahead) * pitch, end - ahead * pitch);
     }
-    const all = limits[0] > limits[1] ? [] : positionsOnRoute(route, clamp(wanted, ...limits), size, limits);
-    if (barred.length === 0) return all;
-    return [...all].filter((at) => !barred.some(({ points }) => crossesRect(points, rectAround(at, size.w, size.h))));
+    return limits[0] > limits[1] ? [] : positionsOnRoute(route, clamp(wanted, ...limits), size, limits);
   };
   const pill = addPill(context, scene, flight, message, { point, positions, avoid: message.avoid });
   if (!pill) return;
