@@ -25,7 +25,8 @@ async function show() {
   const root = document.getElementById("poster");
   if (!root) return;
   const [words, picture, bar] = /** @type {HTMLElement[]} */ ([...root.children]);
-  const [title, room] = /** @type {HTMLElement[]} */ ([...words.children]);
+  const title = /** @type {HTMLElement} */ (document.querySelector(".poster-title"));
+  const room = /** @type {HTMLElement} */ (words.firstElementChild);
   const [caption, play] = [/** @type {HTMLElement} */ (room.firstElementChild), bar.children[0]];
   // The button only records the click; www/pages/main/takeover.js reads its state once the run has loaded.
   play.addEventListener("click", () => play.setAttribute("aria-pressed", String(play.matches("[aria-pressed=false]"))));

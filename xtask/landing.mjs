@@ -8,6 +8,7 @@ import { root } from "./replace.mjs";
 /** The size of the stage without the row of buttons for moves, on a laptop and on a phone. */
 const SIZES = { wide: { width: 1280, height: 505 }, narrow: { width: 390, height: 496 } };
 const GENERATED = /(<div id="poster">\n)[^]*?(?= *<div class="poster-bar">)/;
+const TITLE = /(<p class="poster-title">).*(?=<\/p>)/;
 
 /** @param {string} path */
 const read = (path) => readFileSync(join(root, path), "utf8");
@@ -30,11 +31,11 @@ const pictures = posters
   .toSorted((one, other) => one.size.localeCompare(other.size))
   .map(({ size, svg }) => `        ${svg({ class: size, preserveAspectRatio: "xMidYMin" }).replaceAll("\n", "")}`);
 const markup = `      <div class="poster-words">
-        <p class="poster-title">${inBothLanguages("title")}</p>
         <div class="poster-caption"><p class="sentence-words">${inBothLanguages("caption")}</p></div>
       </div>
       <div class="poster-picture">
 ${pictures.join("\n")}
       </div>
 `;
-process.stdout.write(read("index.html").replace(GENERATED, (_, opening) => opening + markup));
+const page = read("index.html").replace(GENERATED, (_, opening) => opening + markup);
+process.stdout.write(page.replace(TITLE, (_, opening) => opening + inBothLanguages("title")));

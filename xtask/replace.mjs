@@ -44,7 +44,6 @@ export const LAZY_STYLES = [
   "features/ending/ending.css",
   "features/failures/failures.css",
   "pages/main/forms.css",
-  "pages/main/meters.css",
   "pages/main/overlays.css",
   "features/why/why.css",
 ];

@@ -162,7 +162,7 @@ async function frames() {
   }
   await page.goto(`${address}?protocol=raft&nodes=5`);
   await page.waitForSelector("body.ready");
-  await page.click("#diagram-toggle");
+  await page.dispatchEvent("#diagram-toggle", "click");
   await page.waitForSelector(".timeline-plot");
   await page.evaluate(scrollLongRun);
   await measure(page, session, "scrolling the diagram of 100,000 steps");

@@ -10,28 +10,6 @@ const LAPTOP = { viewport: { width: 1280, height: 720 } };
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true };
 const box = (page, selector) => page.locator(selector).first().boundingBox();
 
-test("meters give way to the run's name, and none is cut", async () => {
-  const { page } = await open(browser, server.address, "?scenario=paxos/one-value-is-chosen&view=circle", LAPTOP);
-  await page.locator(".meter").first().waitFor({ state: "attached" });
-  assert.ok(await page.locator(".crumb-title").evaluate((title) => title.scrollWidth <= title.clientWidth));
-  const all = await box(page, ".meters");
-  for (const meter of await page.locator(".meter").all()) {
-    const { x, y, width } = await meter.boundingBox();
-    assert.ok(y >= all.y + all.height || (x >= all.x && x + width <= all.x + all.width + 1));
-  }
-  await page.close();
-});
-
-test("the first lesson has no meter of hints, and its last step keeps clear of the meters", async () => {
-  const { page } = await open(browser, server.address, "?lesson=copies&step=6&view=circle", LAPTOP);
-  await page.locator("[data-lesson=onward]").waitFor();
-  await idle(page);
-  assert.doesNotMatch(await page.locator(".meters").textContent(), /hints/);
-  const [meters, bar] = [await box(page, ".meters"), await box(page, ".lesson-bar")];
-  assert.ok(meters.x + meters.width <= bar.x);
-  await page.close();
-});
-
 test("on a phone the gallery is in the header, a lesson's controls are one row, and toasts leave the header free", async () => {
   for (const language of ["en", "zh"]) {
     const { page } = await open(browser, server.address, `?lesson=copies&lang=${language}`, PHONE);

@@ -213,7 +213,7 @@ export async function fromNodeMenu(where, node, name) {
   await where.getByRole("menuitem", { name, exact: true }).click();
 }
 
-/** Opens or closes the diagram: from the bar, or on a narrow page from the header's menu. */
+/** Opens the diagram from the header's menu, or closes it. */
 export async function toggleDiagram(page) {
   if (await page.locator("#diagram-toggle").isVisible()) return page.locator("#diagram-toggle").click();
   await page.locator("#header [aria-haspopup=dialog]").last().click();

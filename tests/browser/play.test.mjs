@@ -68,9 +68,16 @@ async function start(text, options = LAPTOP) {
   return tab;
 }
 
-/** Opens the hint of a goal, whether the card is folded or not. */
+/** The state of a goal, as the list of goals shows it. */
+async function goalState(page, title) {
+  await page.locator(".goals-line").click();
+  const shown = await page.locator(".pop-goals .goal-title", { hasText: title }).getAttribute("data-state");
+  await page.keyboard.press("Escape");
+  return shown;
+}
+
 async function openHint(page, title) {
-  if (await page.locator(".goals-line").isVisible()) await page.locator(".goals-line").click();
+  await page.locator(".goals-line").click();
   await page.locator(".goal:visible", { hasText: title }).click();
 }
 
@@ -131,11 +138,10 @@ test("a run plays on after a move, also after Undo, unless the user has paused i
 
 test("only the user earns a tick, which is announced, kept, and no part of the course's count", async () => {
   const { page, calm } = await start(`${GOALS}crash n1\n`);
-  const goal = (kind) => page.locator(`.goal [data-state="${kind}"]`, { hasText: "stop n1" });
   await stepForward(page);
   await button(page, "Crash n3").click();
   await idle(page);
-  assert.deepEqual([await goal("shown").count(), await progress(page)], [1, []]);
+  assert.deepEqual([await goalState(page, "stop n1"), await progress(page)], ["shown", []]);
 
   await openText(page, GOALS);
   await button(page, "Crash the first two").click();
@@ -148,9 +154,11 @@ test("only the user earns a tick, which is announced, kept, and no part of the c
     .waitFor();
   await page.keyboard.press("Escape");
   await openText(page, GOALS);
-  await goal("earlier").waitFor({ state: "attached" });
+  await idle(page);
+  assert.equal(await goalState(page, "stop n1"), "earlier");
   await openText(page, GOALS.replace("stop n1", "stop n1 again"));
-  await goal("open").waitFor({ state: "attached" });
+  await idle(page);
+  assert.equal(await goalState(page, "stop n1"), "open");
   calm();
   await page.close();
 });
@@ -185,7 +193,6 @@ for (const [screen, options] of Object.entries({ laptop: LAPTOP, phone: PHONE })
     const ids = JSON.parse(readFileSync("pkg/scenarios.json", "utf8")).flatMap(({ id }) =>
       /[/-]play$/.test(id) ? id : [],
     );
-    const places = new Set();
     for (const [position, id] of ids.entries()) {
       if (position === ids.length - 5 && screen === "laptop") await showPanel(page, "rules");
       await openScenario(page, id);
@@ -194,43 +201,17 @@ for (const [screen, options] of Object.entries({ laptop: LAPTOP, phone: PHONE })
         await idle(page);
         assert.ok((await page.locator(".play-move").count()) > 0, id);
         assert.equal(await page.locator(".design-actions").isVisible(), false, id);
-        assert.deepEqual(await page.evaluate(inspectCard), { isInSight: true, coversInk: false }, id);
-        places.add(await page.locator("#stage").getAttribute("data-goals"));
+        const [goals, figure, bar] = await Promise.all(
+          [".goals", ".stage-canvas", "#bar"].map((part) => page.locator(part).boundingBox()),
+        );
+        assert.ok(figure.y + figure.height <= goals.y && goals.y + goals.height <= bar.y, id);
+        assert.ok(goals.x + goals.width <= options.viewport.width, id);
       }
     }
-    assert.ok(places.has("folded") && places.size > 1, [...places].join());
     calm();
     await page.close();
   });
 }
-
-/** Runs in the page. Under the card, each line of pixels must have one colour: that of the paper or of a tier's band. */
-function inspectCard() {
-  const canvas = document.querySelector(".stage-canvas");
-  const [card, figure, bar] = [".goals", ".stage-canvas", "#bar"].map((part) =>
-    document.querySelector(part).getBoundingClientRect(),
-  );
-  const scale = canvas.width / figure.width;
-  const area = [card.x - figure.x, card.y - figure.y, card.width, card.height].map((length) =>
-    Math.round(length * scale),
-  );
-  const { data, width } = canvas.getContext("2d").getImageData(...area);
-  const pixels = new Uint32Array(data.buffer);
-  return {
-    isInSight: card.right <= innerWidth && card.bottom <= bar.top,
-    coversInk: pixels.some((pixel, index) => index % width > 0 && pixel !== pixels[index - 1]),
-  };
-}
-
-test("the card folds where a panel leaves no room for it, and unfolds again", async () => {
-  const { page } = await open(browser, server.address, "?scenario=two_phase_commit/play", LAPTOP);
-  await page.locator(".goals-list").waitFor();
-  await showPanel(page, "rules");
-  await page.locator(".goals-line").waitFor();
-  await button(page, "Close the panel").click();
-  await page.locator(".goals-list").waitFor();
-  await page.close();
-});
 
 test("the figure keeps its room after a cut, a move and later steps", async () => {
   const { page } = await open(browser, server.address, "?scenario=paxos/play", LAPTOP);
@@ -262,15 +243,9 @@ test("a node whose first role is unused has its button, inbox and cuts at the ca
   await page.close();
 });
 
-test("on a phone the moves stay in place when the card folds, and a violation leaves the figure its height", async () => {
+test("on a phone a violation leaves the figure its height, and the goals their line", async () => {
   const { page } = await open(browser, server.address, "?scenario=two_phase_commit/play", PHONE);
   const boxOf = (selector) => idle(page).then(() => page.locator(selector).boundingBox());
-  await page.locator(".goals-list").waitFor();
-  const moves = await boxOf(".play-moves");
-  await openScenario(page, "written/logical-clocks-play");
-  await page.locator(".goals-line").waitFor();
-  assert.deepEqual(await boxOf(".play-moves"), moves);
-
   const failing = readFileSync("scenarios/raft/figure-8-without-the-rule.txt", "utf8");
   const heights = [];
   for (const text of [failing, failing + GOALS.slice(GOALS.indexOf("move"))]) {
@@ -385,7 +360,7 @@ test("an embedded run has moves and goals under a strict policy, unless it is on
   const { index, taken } = await stateOf(page);
   assert.deepEqual([index, taken, (await progress(page)).length], [own.index, true, 1]);
   await button(page, "Back to the shown run").click();
-  await page.locator('.goal [data-state="earlier"]').waitFor({ state: "attached" });
+  await page.locator(".goals-line").getByText("1 of 2").waitFor();
   calm();
   await page.close();
 });

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { ELEMENT, SCENARIO, opened, useHost, visit } from "./host.mjs";
 import { idle } from "./idle.mjs";
 import { act, openText } from "./internals.mjs";
-import { STILL, browser, fromRunMenu, open, plays, server } from "./lib.mjs";
+import { STILL, browser, fromRunMenu, open, plays, server, toggleDiagram } from "./lib.mjs";
 
 useHost();
 
@@ -91,9 +91,9 @@ test("a change in the past adds a menu of branches, also on a phone", async () =
   calm();
 });
 
-test("the diagram opens by its button and grows by its upper edge, with the pointer and with the keys", async () => {
+test("the diagram opens from the menu and grows by its upper edge, with the pointer and with the keys", async () => {
   const { page, calm } = await open(browser, server.address, FIGURE_8, STILL);
-  await page.getByRole("button", { name: "Diagram", expanded: false }).click();
+  await toggleDiagram(page);
   const edge = page.getByRole("separator", { name: "Height of the diagram" });
   await edge.hover();
   const bounds = () => page.locator("#time").boundingBox();

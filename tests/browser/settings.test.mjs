@@ -242,24 +242,16 @@ for (const protocol of ["raft", "multi_paxos", "abd"]) {
   });
 }
 
-test("meters are in sight without opening anything, and read aloud", async () => {
+test("Checks has the measurements of the whole cluster, and a goal only while it is false", async () => {
   const { page, calm } = await open(browser, server.address, "?scenario=quorum/quorums-overlap&at=13");
-  const meters = page.locator(".meters");
-  await idle(page);
-  assert.equal(await meters.isVisible(), false, "the figure has tallies of its own");
-  await page.keyboard.press("v");
-  await meters.waitFor();
-  await page.evaluate(() => probe.showMeters([{ name: "nodes that agree", value: 2, of: 3 }]));
-  const meter = page.getByRole("meter", { name: "nodes that agree" });
-  await meter.waitFor();
-  assert.equal(await meter.getAttribute("aria-valuetext"), "2 of 3");
-  assert.match(await meter.innerText(), /2 of 3/);
-  const [stage, bar] = [await page.locator("#stage").boundingBox(), await meter.boundingBox()];
-  assert.ok(bar.y + bar.height <= stage.y, "it does not cover the picture");
+  await showPanel(page, "checks");
   const goals = ["All agree.", "A node leads."].map((name, value) => ({ name, value, of: 1 }));
-  await page.evaluate((all) => probe.showMeters(all), goals);
-  await page.getByRole("meter", { name: "All agree." }).waitFor();
-  assert.equal(await meters.innerText(), "Goal not met now: “All agree.”", "a goal shows only while it is false");
+  await page.evaluate((all) => probe.showMeters(all), [{ name: "nodes that agree", value: 2, of: 3 }, ...goals]);
+  await page.getByText("All agree.").waitFor();
+  assert.deepEqual(await page.locator(".measurements > p").allInnerTexts(), [
+    "nodes that agree: 2 of 3",
+    "Goal not met now: “All agree.”",
+  ]);
   calm();
   await page.close();
 });

@@ -115,11 +115,22 @@ test("a double click makes a move once, and Start again takes it back after a re
 
 test("a goal says that it needs a rule off", async (context) => {
   const page = await start(context, "?lang=en&scenario=raft/play", STILL);
-  const titles = await page.locator(".goals-list .goal-title").allTextContents();
+  await page.locator(".goals-line").click();
+  await page.locator(".pop-goals").waitFor();
+  const titles = await page.locator(".pop-goals .goal-title").allTextContents();
   assert.deepEqual(
     titles.map((title) => title.endsWith(", with a rule off")),
     [false, false, true],
   );
+});
+
+test("a goal that was reached with all rules on does not say that a rule was off", async (context) => {
+  const page = await start(context, "?lang=en&scenario=raft/play", STILL);
+  const goal = "challenge down\n  title stop n1\n  goal n1 crashed\n  solution\n    rule pre-vote off\n    move stop\n";
+  await openText(page, `protocol raft\nmove stop\n  title Crash n1\n  crash n1\n${goal}`);
+  await page.locator(".goals-line").getByText("stop n1, with a rule off").waitFor();
+  await button(page, "Crash n1").click();
+  await page.locator(".goals-line").getByText("stop n1", { exact: true }).waitFor();
 });
 
 test("a move that comes too late says so, and offers the moment again", async (context) => {

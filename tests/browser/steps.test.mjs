@@ -45,7 +45,7 @@ test("ten Paxos steps are narrated and exported in at most 30 clicks from the la
   await page.locator("[data-tile=paxos]").click();
   await page.locator(".gallery-start .scenario-entry").first().click();
   await page.waitForFunction(() => probe.about.protocol === "paxos");
-  await press(page, "Steps");
+  await showPanel(page, "steps");
   const written = await notes(page);
   for (let number = 1; number <= 10; number++) {
     await stepForward(page);
@@ -184,8 +184,8 @@ test("a note is translated and moved, and typed text is never dropped without Es
   await row(page, 4).click();
   await panel.getByText("Not saved: at most 2000 bytes").waitFor();
   await field.fill("Five");
-  await press(page, "Steps");
-  await press(page, "Steps");
+  await press(page, "Close the panel");
+  await showPanel(page, "steps");
   await press(panel, "Change the note");
   await field.fill("Discarded");
   await field.press("Escape");

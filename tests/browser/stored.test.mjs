@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
+import { idle } from "./idle.mjs";
 import { comparisonReady, openText, state } from "./internals.mjs";
 import { browser, open, openGallery, server, showPanel, STILL, unfold, useBrowser } from "./lib.mjs";
 
@@ -83,7 +84,10 @@ for (const name of readdirSync(FOLDER)) {
 
     for (const [file, goal] of Object.entries(expected.goals ?? {})) {
       await openText(page, readFileSync(`tests/stored/${file}`, "utf8"));
-      await page.locator(".goal-title[data-state=earlier]", { hasText: goal }).first().waitFor({ state: "attached" });
+      await idle(page);
+      await page.locator(".goals-line").click();
+      await page.locator(".pop-goals .goal-title[data-state=earlier]", { hasText: goal }).waitFor();
+      await page.keyboard.press("Escape");
     }
     calm();
   });

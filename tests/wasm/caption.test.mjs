@@ -51,17 +51,33 @@ test("sentences are fetched after the first note, and again after a silent failu
   assert.match(caption.read().text, /^n1 .*crashes/);
 });
 
-test("a note is the headline at its step, then a numbered heading, until the user acts", async () => {
-  const { run, playback, caption } = await opened(LANDING, 1);
-  const note = "n1’s timer ran out first, so it starts term 1 and asks for votes.";
+test("a note is the headline at its step, then numbered in the line below, until the user acts", async () => {
+  const { run, playback, caption } = await opened("raft/leader-election", 10);
+  const note = "Five computers must agree on one leader. n4 asks for votes: it has its own, and with two more it leads.";
   assert.equal(caption.read().text, note);
   playback.step(1);
   const { text, heading, marked, aside } = caption.read();
-  assert.deepEqual([text, heading, aside], [sentenceAt(run, 2), `Note at step 1: ${note}`, ""]);
+  assert.deepEqual([text, heading, aside], [sentenceAt(run, 11), `Note at step 10: ${note}`, ""]);
   assert.ok(marked && text.includes(marked));
   run.act(crash(4));
   assert.match(caption.read().text, /^n5 crashes/);
   assert.equal(caption.read().heading, "");
+});
+
+test("in free play, the opening's note is gone after its step", async () => {
+  const { playback, caption } = await opened("paxos/play", 2);
+  assert.match(caption.read().text, /wants “tea” to be chosen/);
+  playback.step(1);
+  assert.equal(caption.read().heading, "");
+});
+
+test("a violation's headline says what went wrong, and the step stands below it", async () => {
+  const { run, caption } = await opened("written/two-leaders", 0);
+  while (run.frame.last.violated.length === 0) run.page.playback.step(1);
+  const { text, aside, mood } = sentenceCaption(run, run.page, run.frame.cursor.index);
+  assert.deepEqual([text, mood], ["n1 and n2 have both won term 1.", "bad"]);
+  assert.equal(aside, sentenceAt(run, run.frame.cursor.index));
+  assert.doesNotMatch(caption.read().text, /Invariant|This fails/);
 });
 
 test("playing skips heartbeats and numbers the held sentence; pausing describes the present step", async () => {
@@ -139,17 +155,17 @@ test("a fast run does not wait for sentences, and changes them slowly", async ()
   assert.ok([2, 3].includes(shown.length), JSON.stringify(shown));
 });
 
-test("a missed rule has a chip, and the marked clause survives translation", async () => {
+test("a missed rule is cited, and the marked clause survives translation", async () => {
   const { app, run, playback, caption } = await opened("paxos/late-accept-without-the-rule", 0);
   await fetchWords("zh");
   await app.useLanguage("zh");
   let missed = 0;
   while (!run.isAtManualEnd) {
     playback.step(1);
-    const { text, marked, rule } = sentenceCaption(run, app, run.frame.cursor.index);
+    const { text, marked, rule, mood } = sentenceCaption(run, app, run.frame.cursor.index);
     assert.ok(text.includes(marked), `${marked} in ${text}`);
     assert.match(caption.read().text, /\p{Script=Han}/u);
-    assert.equal(rule?.isMissed ?? false, run.frame.last.missed.length > 0);
+    assert.equal(rule?.isMissed ?? false, !mood && run.frame.last.missed.length > 0);
     missed += run.frame.last.missed.length;
   }
   assert.ok(missed > 0);

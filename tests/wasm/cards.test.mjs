@@ -53,7 +53,7 @@ test("the race marks a vote once it is cast, and not before", () => {
   assert.deepEqual([0, 1, 2, 7].map(marks), [0, 0, 1, 4]);
   const [before, after] = [0, 7].map((index) => at("raft/who-leads", index).texts.join("|"));
   assert.doesNotMatch(before, /ran out|restarts/);
-  for (const words of [/\|ran out\|/, /votes for n1 and restarts its timer/, /n1 leader/, /Terms count elections/])
+  for (const words of [/\|ran out\|/, /votes for n1 and restarts its timer/, /n1 leader/, /Now break it/])
     assert.match(after, words);
 });
 
@@ -170,12 +170,10 @@ test("background messages have no label until they are selected", () => {
   }
 });
 
-test("on a phone the landing run's callouts stand beside the candidate", () => {
-  for (const index of [1, 7]) {
-    const { scene, context } = at("raft/who-leads", index, PHONE);
-    const [[{ label }], [card]] = [withRole(scene, "callout"), context.tiles];
-    assert.ok(label.x + label.w < card.x || label.x > card.x + card.w, `at step ${index}`);
-  }
+test("on a phone the landing run's callout stands beside the leader", () => {
+  const { scene, context } = at("raft/who-leads", 7, PHONE);
+  const [[{ label }], [card]] = [withRole(scene, "callout"), context.tiles];
+  assert.ok(label.x + label.w < card.x || label.x > card.x + card.w);
 });
 
 test("the name of a group stands at a member, not at a neighbour", () => {

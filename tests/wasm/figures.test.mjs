@@ -36,11 +36,10 @@ test("a figure says what its idea turns on, and no more than a node knows", () =
   }
 });
 
-test("the landing run says why a node asked first and what a term is, on a phone too", () => {
+test("the landing run says why a node asked first, on a phone too", () => {
   for (const size of [LAPTOP, PHONE]) {
     const texts = at("raft/who-leads", 1, size).texts.join(" ");
     assert.match(texts, /Why n1\? Its timer ran out first\./);
-    assert.match(texts, /Terms count elections\./);
   }
 });
 

@@ -46,7 +46,6 @@ export default {
   "new.seedOther": "Another",
 
   "card.label": "A violated invariant",
-  "card.account": "{account}.",
   "card.invariant": "This must always hold: {invariant}",
   "card.ruleOff": "This rule was off: {rule}",
   "card.replay": "Replay with the rule on",

@@ -13,11 +13,11 @@ export default {
   "page.skip": "Skip to the controls",
   "page.and": ", ",
   "page.colon": ": ",
+  "page.stop": ".",
   "page.log": "What happens",
   "page.time": "Time",
   "page.notFetched": "This part of the page could not be loaded: {why}",
 
-  "header.about": "Watch computers agree. Break it. See which rule was missing.",
   "header.more": "More: manual, compare, this run's text, colours, language, keys",
   "header.share": "Share",
   "header.gallery": "Gallery",

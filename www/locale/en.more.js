@@ -69,6 +69,8 @@ export default {
   "formulas.noneAll": "No node is in all.",
 
   "checks.invariants": "Invariants",
+  "checks.meters": "The whole cluster now",
+  "checks.unmet": "Goal not met now: “{name}”",
   "checks.allHold": "all hold",
   "checks.violatedCount": "{count} violated",
   "checks.holds": "holds",

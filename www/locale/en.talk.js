@@ -5,7 +5,7 @@ export default {
   "talk.lesson": "The steps of a lesson or a quiz are not listed. Leave it to edit the run.",
   "talk.start": "The run starts",
   "talk.next": "Add the next step: {next}",
-  "talk.violation": "Invariant violated",
+  "talk.violation": "A guarantee is broken here.",
   "talk.slide": "slide {number}",
   "talk.rest": "After the last slide",
   "talk.export": "Export slides",

@@ -47,7 +47,6 @@ export default {
   "new.seedOther": "换一个",
 
   "card.label": "被违反的不变式",
-  "card.account": "{account}。",
   "card.invariant": "这一点必须始终成立：{invariant}",
   "card.ruleOff": "这条规则被关闭了：{rule}",
   "card.replay": "开启规则，重新播放",

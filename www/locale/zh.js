@@ -11,11 +11,11 @@ export default {
   "page.skip": "跳到播放控制",
   "page.and": "、",
   "page.colon": "：",
+  "page.stop": "。",
   "page.log": "事件记录",
   "page.time": "时间",
   "page.notFetched": "页面的这一部分未能加载：{why}",
 
-  "header.about": "看多台计算机达成一致，弄坏它，再看少了哪条规则。",
   "header.more": "更多：手册、对比、本次运行的文本、配色、语言、快捷键",
   "header.share": "分享",
   "header.gallery": "总览",

@@ -70,6 +70,8 @@ export default {
   "formulas.noneAll": "没有节点属于全部集合。",
 
   "checks.invariants": "不变式",
+  "checks.meters": "整个集群的现状",
+  "checks.unmet": "目标（目前未达成）：{name}",
   "checks.allHold": "全部成立",
   "checks.violatedCount": "{count} 条被违反",
   "checks.holds": "成立",

@@ -6,7 +6,7 @@ export default {
   "talk.lesson": "课程和测验不列出步骤。退出后才能编辑运行。",
   "talk.start": "运行开始",
   "talk.next": "添加下一步：{next}",
-  "talk.violation": "不变式被违反",
+  "talk.violation": "一项保证在此被破坏。",
   "talk.slide": "第 {number} 张",
   "talk.rest": "最后一张幻灯片之后",
   "talk.export": "导出幻灯片",

@@ -9,9 +9,9 @@ import { authorText } from "./notes.js";
  * @typedef {object} CaptionContent
  * @property {string} text
  * @property {string} [marked] the clause of `text` that names the main change
- * @property {string} [heading] context, such as an earlier note
- * @property {string} [aside] follows the text: the step of a held sentence, or a hint
- * @property {{id: string, label: string, text: string, isMissed: boolean}} [rule] the rule that decided the step
+ * @property {string} [aside] begins the line below the text: the step's own sentence, its number, or a hint
+ * @property {string} [heading] context for that line, such as an earlier note
+ * @property {{id: string, text: string, isMissed: boolean}} [rule] the rule that decided the step, for that line
  * @property {import("../drawing/changes.js").Change[]} [changes] the cells that `marked` names
  * @property {{label: string, text: string}} [answer] to a note's question, behind a button with this label
  * @property {string} [pattern] equal for significant steps that repeat each other, such as the votes of an election

@@ -4,7 +4,7 @@
 // significant step. Playback waits at the first sentence of each pattern (sentences that differ only in numbers and
 // names), such as the first vote of an election, and does not wait at the repetitions. After a user's move whose
 // outcome the core can predict, playback waits only at a few steps that lead to that outcome. Once the run is steady or
-// stuck, a summary of its situation becomes the headline and stays there.
+// stuck, a summary of its situation becomes the headline and stays there. It never moves to the line below.
 
 import { clamp, range } from "../drawing/geometry.js";
 import { markChanges } from "../drawing/changes.js";
@@ -280,7 +280,7 @@ export class Narrator {
     const content = this.#contentAt(index);
     if (failure && failure.index > present) content.heading ||= failure.words(false);
     if (index < present || this.#isInLesson) content.changes = [];
-    return this.#withVerdict(content) ?? this.#withSituation({ ...content, aside: this.#aside(index) });
+    return this.#withVerdict(content) ?? this.#withSituation({ aside: this.#aside(index), ...content });
   }
 
   /**
@@ -296,35 +296,30 @@ export class Narrator {
   }
 
   /**
-   * Adds the run's situation to a step's caption. One of the two becomes the headline, and the other the heading above
-   * it.
+   * The run's situation as the headline, if it says more than the step.
    * @param {CaptionContent} step @returns {CaptionContent}
    */
   #withSituation(step) {
     const { run, playback } = this.page;
     const situation = this.#situation.present;
     if (!situation || step.mood || step.answer) return step;
+    if (!this.#tellsSituation && (playback.playing || !this.#outweighs(situation, step))) return step;
     const { text, failure: marked } = situation;
-    if (!this.#tellsSituation && (playback.playing || !this.#outweighs(situation, step)))
-      return { ...step, heading: text };
     if (playback.playing || (this.#tellsSituation && run.frame.next)) return { text, marked };
-    // A long headline hides its heading, and a user who steps must see each step.
-    return run.frame.next
-      ? { text, marked, aside: step.text }
-      : { ...step, text, marked, rule: undefined, heading: step.text };
+    // A user who steps must see each step.
+    return { text, marked, aside: step.text, changes: step.changes };
   }
 
   /** True if a paused run's situation says more than its step. @param {import("./situation.js").Situation} situation @param {CaptionContent} step */
-  #outweighs({ isSettled, failure }, { pattern, changes = [] }) {
+  #outweighs({ isSettled, failure }, { pattern }) {
     const { run, playback, undo } = this.page;
     const { next, nodes, cursor } = run.frame;
+    const hasActed = undo.last?.index === cursor.index;
+    // An author's note keeps its place, unless it only describes the move that has broken the system.
+    if (failure) return hasActed || !next || !authorText(run, this.page);
     if (!isSettled) return false;
-    if (!next)
-      return (
-        playback.isQuiet || (undo.last !== null && (failure !== "" || nodes.some(({ status }) => status !== "up")))
-      );
-    if (undo.last?.index === cursor.index || authorText(run, this.page)) return false;
-    return !pattern || (failure !== "" && changes.length === 0);
+    if (!next) return playback.isQuiet || (undo.last !== null && nodes.some(({ status }) => status !== "up"));
+    return !pattern && !hasActed && !authorText(run, this.page);
   }
 
   /** @param {number} index @returns {CaptionContent} */
@@ -334,8 +329,11 @@ export class Narrator {
     const text = authorText(run, page, index);
     if (text) return { text, ...this.#questionAt(index) };
     if (index === 0) return { text: run.frame.remark || this.#invitation() };
+    const step = this.#sentence(index);
     const summary = page.undo.last || run.editor ? "" : page.words(run.about.about);
-    return { ...this.#sentence(index), heading: run.frame.remark || noteHeading(run.note, page) || summary };
+    // In free play, the opening's note is soon out of date.
+    const story = this.#hasMoves || step.mood ? "" : noteHeading(run.note, page) || summary;
+    return { ...step, heading: run.frame.remark || story };
   }
 
   /** @param {number} index the step that the caption describes */
@@ -371,7 +369,7 @@ export class Narrator {
         .reverse()
         .flatMap((back) => run.playground.lastSignificant(index - back - 2, index - back - 1) ?? [])
         .map((step) => sentenceCaption(run, page, step).text);
-      return { ...content, text: joinSentences([...earlier, content.text]) };
+      return content.mood ? content : { ...content, text: joinSentences([...earlier, content.text]) };
     } catch (error) {
       // Reporting a panic reads the caption again, so the fallback must be in the cache first.
       queueMicrotask(() => page.reportError(error));

@@ -2,10 +2,13 @@
 
 /**
  * The source code's own account of a violation, as a headline. Empty if the reason has none.
- * @param {import("./app.js").App} app
+ * @param {Pick<import("./page.js").Page, "withNames" | "t">} app
  * @param {import("../core/types.js").Check["violated"] | undefined} violated
  */
-export const accountOf = (app, violated) => app.withNames(violated?.account.join(app.t("page.colon")) ?? "");
+export function accountOf(app, violated) {
+  const account = app.withNames(violated?.account.join(app.t("page.colon")) ?? "");
+  return account && account + app.t("page.stop");
+}
 
 /**
  * Why an invariant is false: the sentence, and apart from it the state that it is about, if the reason has any.

@@ -72,6 +72,11 @@ export class Run extends Simulation {
     return isMoreThere() && this.playground?.program() !== undefined && !this.frame?.figure.hasSessions;
   }
 
+  /** True if an author explains the run, in notes or in a lesson. */
+  get isNarrated() {
+    return Boolean(this.frame.note || this.page.lesson.id) || this.playground.notes().length > 0;
+  }
+
   /** Changes with each request to open a run. */
   get ticket() {
     return this.#ticket;

@@ -1,10 +1,10 @@
 // The caption of one step, as a paused page and an exported picture show it.
 
-import { plain } from "../core/names.js";
 import { withNames } from "../core/node-names.js";
 import { addWords } from "../i18n/i18n.js";
 import english from "../locale/en.caption.js";
 import { authorText } from "./notes.js";
+import { accountOf, reasonOf } from "./reason.js";
 
 /**
  * @import { Note, Playground } from "../core/types.js"
@@ -38,29 +38,35 @@ function sentenceAt(playground, index) {
   }
 }
 
-/** The core's sentence for the step that led to `index`. @type {(source: Source, texts: Texts, index: number) => CaptionContent} */
+/**
+ * The core's sentence for the step that led to `index`. After a violation, the headline says what went wrong, and the
+ * step's sentence becomes the aside.
+ * @type {(source: Source, texts: Texts, index: number) => CaptionContent}
+ */
 export function sentenceCaption({ playground, descriptor, frame }, texts, index) {
   const sentence = sentenceAt(playground, index);
   if (!sentence) return { text: frame.last.text };
   const named = (/** @type {string | null} */ text) => withNames(playground, text ?? "");
-  const why = named(sentence.violation);
-  // A second chip would crowd out the sentence. The Rules panel marks all rules of a step.
+  // There is room for one rule. The Rules panel marks all rules of a step.
   const rule = sentence.rules.find(({ isMissed }) => isMissed) ?? sentence.rules.at(0);
-  return {
-    text: joinSentences([named(sentence.text), why && texts.t("caption.violation", { why })]),
+  const step = {
+    text: named(sentence.text),
     marked: named(sentence.marked),
     pattern: sentence.isSignificant ? patternOf(sentence.text) : undefined,
-    mood: sentence.violation ? "bad" : undefined,
     changes: sentence.changes.map((change) => ({ id: change.id, old: named(change.old), new: named(change.new) })),
-    rule: rule && chipOf(rule, descriptor, texts),
   };
+  if (!sentence.violation) return { ...step, rule: rule && citation(rule, descriptor, texts) };
+  const violated = frame.checks.find((check) => check.violated?.index === index)?.violated;
+  /** @type {Parameters<typeof accountOf>[0]} */
+  const page = { t: (key, values) => texts.t(key, values), withNames: (view) => withNames(playground, view) };
+  const text = accountOf(page, violated) || reasonOf(page, violated).why || named(sentence.violation);
+  return { ...step, text, marked: "", aside: step.text, mood: "bad" };
 }
 
 /** @param {{id: string, isMissed: boolean}} rule @param {Source["descriptor"]} descriptor @param {Texts} texts */
-function chipOf({ id, isMissed }, descriptor, texts) {
-  const text = descriptor.rules.find((rule) => rule.id === id)?.text ?? "";
-  const label = texts.t(isMissed ? "caption.missedRule" : "caption.rule", { name: plain(id, descriptor) });
-  return { id, isMissed, label, text: isMissed ? texts.t("caption.missedRuleText", { text }) : text };
+function citation({ id, isMissed }, descriptor, texts) {
+  const text = descriptor.rules.find((rule) => rule.id === id)?.text;
+  return text ? { id, isMissed, text: texts.t(isMissed ? "caption.missedRule" : "caption.rule", { text }) } : undefined;
 }
 
 /** A note may be false after its own step, so its heading names that step. @param {Note | null} note @param {Texts} texts */
@@ -73,5 +79,7 @@ export function noteHeading(note, texts) {
 export function stepCaption(source, texts) {
   const text = authorText(source, texts);
   if (text) return { text };
-  return { ...sentenceCaption(source, texts, source.frame.cursor.index), heading: noteHeading(source.note, texts) };
+  const step = sentenceCaption(source, texts, source.frame.cursor.index);
+  // A picture has no line below its caption.
+  return { ...step, text: joinSentences([step.aside, step.text]), heading: noteHeading(source.note, texts) };
 }

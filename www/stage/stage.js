@@ -29,6 +29,7 @@ import { codeListeners, fetchCode } from "./lazy-code.js";
  * @property {Selection} selection
  * @property {import("../drawing/figure.js").View} [view]
  * @property {Note | null} [note] callouts are shown only together with their note
+ * @property {boolean} [isNarrated] only such a run has the side card of a race
  * @property {boolean} byHand true if no time passes by itself
  * @property {NextAction | null} next the action to highlight
  * @property {Input["labelOf"]} label
@@ -192,7 +193,9 @@ export class Stage {
     const { frame, playground, descriptor, view, selection, next, byHand: isManual } = source;
     if (!frame || size.width < 1 || size.height < 1) return null;
     const { language } = page;
-    const figure = figureInView(source.note ? frame.figure : { ...frame.figure, callouts: [] }, view);
+    const callouts = source.note ? frame.figure.callouts : [];
+    const parts = frame.figure.parts.filter(({ kind }) => kind !== "race" || source.isNarrated);
+    const figure = figureInView({ ...frame.figure, callouts, parts }, view);
     const { arrangement } = figure;
     const load = () =>
       loadLayout(arrangement).then(() =>

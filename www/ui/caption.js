@@ -3,6 +3,11 @@
 import { h } from "../lib/dom.js";
 import { fitCaption } from "./fit-caption.js";
 
+/**
+ * @import { CaptionContent } from "../run/caption.js"
+ * @import { Panels } from "../run/panels.js"
+ */
+
 /** @param {{label: string, text: string}} answer */
 function answerButton({ label, text }) {
   const button = h("button", { type: "button", class: "caption-answer" }, label);
@@ -16,24 +21,34 @@ function answerButton({ label, text }) {
 }
 
 /**
- * @param {import("../run/caption.js").CaptionContent} content
- * @param {import("../run/panels.js").Panels} [panels] without panels, the chip only shows its rule's text
+ * The one thing that explains the headline. A rule that is off matters most, and a rule that has worked least.
+ * @param {CaptionContent} content @param {Panels} [panels]
+ */
+function explanation({ heading, rule }, panels) {
+  if (heading && !rule?.isMissed) return heading;
+  if (!rule) return null;
+  const look = { class: "caption-rule", "data-missed": rule.isMissed };
+  if (!panels) return h("span", look, rule.text);
+  return h("button", { ...look, type: "button", onclick: () => panels.show("rules", { rule: rule.id }) }, rule.text);
+}
+
+/**
+ * The headline, and the line below it.
+ * @param {CaptionContent} content
+ * @param {Panels} [panels] without panels, a rule is no button
  * @returns {import("../lib/dom.js").Child[]}
  */
-export function captionNodes({ text, marked = "", heading, aside, rule, answer }, panels) {
+export function captionNodes(content, panels) {
+  const { text, marked = "", aside, answer } = content;
   const at = marked ? text.lastIndexOf(marked) : -1;
-  const chip = rule && {
-    class: "rule-chip",
-    "aria-description": rule.text,
-    "data-missed": rule.isMissed,
-    tabindex: 0,
-    onclick: () => panels?.show("rules", { rule: rule.id }),
-  };
+  const more = explanation(content, panels);
+  const line = [
+    aside && h("span", { class: "caption-aside" }, aside),
+    more && h("span", { class: "caption-more" }, aside && " · ", more),
+  ];
   return [
-    heading && h("small", { class: "caption-heading", title: heading }, heading),
     at < 0 ? text : [text.slice(0, at), h("mark", null, marked), text.slice(at + marked.length)],
-    rule && [" ", h(panels ? "button" : "span", chip, rule.label)],
     answer && [" ", answerButton(answer)],
-    aside && [" ", h("small", { class: "caption-aside" }, aside)],
+    (aside || more) && [" ", h("small", { class: "caption-line" }, line)],
   ].flat();
 }

@@ -1,4 +1,5 @@
-// A caption's room has a fixed height, so that the stage stays in place. A long caption gets a smaller font.
+// A caption's room has a fixed height, so that the stage stays in place. The line below a long headline gives
+// way. Only an embed, whose host decides its size, goes on to a smaller font.
 
 /** The number of `data-fit` levels in the style sheets. */
 const LEVELS = 5;

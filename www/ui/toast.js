@@ -1,5 +1,5 @@
-// Toasts: short messages at the edge of the page, in a polite live region for screen readers. All except offers
-// disappear by themselves.
+// Toasts: short messages at the edge of the page, in a polite live region for screen readers. All except the offer of
+// an update disappear by themselves.
 
 import { fill, h, icon } from "../lib/dom.js";
 import { createProgress } from "./progress.js";
@@ -7,7 +7,7 @@ import { offerUpdates } from "./update-offer.js";
 
 const STAYS_MS = 4200;
 const STAYS_WHEN_BAD_MS = 8000;
-const STAYS_WITH_BUTTON_MS = 12_000;
+const OFFER_STAYS_MS = 12_000;
 const SHOWN_MAX = 3;
 
 /**
@@ -51,11 +51,9 @@ export function createToasts(host, page, closing) {
     });
     fill(dismiss, icon("cross", 12));
     toast.append(dismiss);
-    // A page may have a slot for one toast, where it covers nothing. Errors are too long for the slot.
-    toast.classList.toggle("in-slot", kind !== "bad" && !host.querySelector(".in-slot"));
     host.append(toast);
     if (host.childElementCount > SHOWN_MAX) host.querySelector(".info,.bad")?.remove();
-    if (kind !== "offer" && kind !== "update")
-      window.setTimeout(close, button ? STAYS_WITH_BUTTON_MS : kind === "bad" ? STAYS_WHEN_BAD_MS : STAYS_MS);
+    const staysMs = button || kind === "offer" ? OFFER_STAYS_MS : kind === "bad" ? STAYS_WHEN_BAD_MS : STAYS_MS;
+    if (kind !== "update") window.setTimeout(close, staysMs);
   });
 }

@@ -24,11 +24,6 @@ import { createQuestion } from "./question.js";
 export function createStrip(host, app, guide, showList, following) {
   const root = h("section", { class: "lesson", hidden: true });
   host.prepend(root);
-  // The lesson's button bar overlaps the end of the run's name, so its width is passed to the style sheet, which keeps
-  // that much room free.
-  const barWidth = new ResizeObserver(([{ contentRect }]) =>
-    host.parentElement?.style.setProperty("--lesson-bar", `${contentRect.width}px`),
-  );
   /** The item whose hint is open. @type {Item | null} */
   let hinted = null;
   const find = (/** @type {string} */ name) => /** @type {HTMLElement} */ (root.querySelector(`[data-lesson=${name}]`));
@@ -137,7 +132,6 @@ export function createStrip(host, app, guide, showList, following) {
       <p class="lesson-hint" ?hidden=${!hinted}>${app.words(challenge?.hint)}</p>
       ${nextStepView}${question()}`;
     render(view, root);
-    barWidth.observe(/** @type {Element} */ (root.firstElementChild));
   }
 
   guide.on("change", show);

@@ -1,4 +1,5 @@
-// The panel of invariants: whether each holds, and if not, since when and why; and the scenario's own expectations.
+// The panel of invariants: whether each holds, and if not, since when and why; the protocol's measurements;
+// and the scenario's own expectations.
 
 import { fetchPart } from "../../core/engine.js";
 import { fetchCode } from "../../stage/lazy-code.js";
@@ -15,6 +16,21 @@ import { invariantsOf } from "./violation.js";
 const WORK_MAX = 2_000_000;
 
 const ICONS = { ok: "check", bad: "cross", pending: "more" };
+
+/**
+ * The protocol's measurements of the whole cluster. One whose name is a sentence is a liveness property, which is listed
+ * only while it is false.
+ * @param {import("../../run/app.js").App} app
+ */
+function measurements(app) {
+  /** @type {import("../../core/types.js").Meter[]} */
+  const meters = app.run.playground.meters();
+  const rows = meters.flatMap(({ name, value, of }) => {
+    if (of === 1 && /[.。]$/.test(name)) return value ? [] : html`<p>${app.t("checks.unmet", { name })}</p>`;
+    return html`<p>${name}${app.t("page.colon")}<b>${app.t("stage.of", { count: value, of })}</b></p>`;
+  });
+  return rows.length > 0 && html`<div class="measurements">${heading(app.t("checks.meters"))}${rows}</div>`;
+}
 
 /** @param {HTMLElement} host @param {import("../../run/app.js").App} app */
 export function create(host, app) {
@@ -88,6 +104,7 @@ export function create(host, app) {
         ${needsReason && html`<p class="warn">${summary}</p>`}
         ${caveats.map(({ text, inconclusive }) => html`<p class=${inconclusive ? "warn" : "quiet"}>${text}</p>`)}
         <ul class="check-list">${repeat(invariants, ({ id }) => id, invariantRow)}</ul>
+        ${measurements(app)}
         ${expectations.length > 0 && heading(app.t("checks.expectations"), app.t("checks.expectationsHint"))}
         ${expectations.length > 0 && html`<ul class="check-list">${expectations}</ul>`}
       </div>`;

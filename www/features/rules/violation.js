@@ -59,7 +59,7 @@ export function lastViolation(app) {
 /** Says what happened. @param {App} app @param {Invariant["violated"]} violated */
 function headlineOf(app, violated) {
   const account = accountOf(app, violated);
-  if (account) return app.t("card.account", { account });
+  if (account) return account;
   const { why, state } = reasonOf(app, violated);
   const { note, cursor } = app.run.frame;
   // The author's note says more than a list of variables, or than the reason of a module.

@@ -1,11 +1,10 @@
-// The parts of the main page that load together with the step captions: the caption's highlighted clause, rule chip and
-// heading, the meters above the caption, the screen reader's log, and the scrubber's marks.
+// The parts of the main page that load together with the step captions: the caption's highlighted clause and the
+// line below it, the screen reader's log, and the scrubber's marks.
 
 import { fill, h } from "../../lib/dom.js";
 import { addStyles } from "../../lib/workers.js";
 import { captionNodes } from "../../ui/caption.js";
 import { addRunMarks } from "../../ui/run-marks.js";
-import { createMeters } from "./meters.js";
 
 const LOG_LINES_MAX = 30;
 
@@ -16,8 +15,7 @@ const LOG_LINES_MAX = 30;
  * @returns {Promise<(content: import("../../run/caption.js").CaptionContent) => ReturnType<typeof captionNodes>>}
  */
 export async function loadDetails(log, scrubber, app) {
-  await Promise.all([addStyles("ui/caption.css"), addStyles("pages/main/meters.css")]);
-  createMeters(/** @type {HTMLElement} */ (document.getElementById("name")), app);
+  await addStyles("ui/caption.css");
   addRunMarks(app, scrubber);
   app.on(["open", "language"], () => fill(log));
   app.on("change", () => {

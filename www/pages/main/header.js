@@ -12,7 +12,6 @@ import { fill, h, icon } from "../../lib/dom.js";
  * @returns {{more: HTMLElement}} the button that the help opens at
  */
 export function createHeader(host, app, overlays, onError) {
-  const about = h("span", { class: "header-about wide-only" });
   /** @param {string} look @param {"gallery" | "openCourse" | "openOverflowMenu"} name */
   const opener = (look, name) => {
     const onclick = () => overlays.open((all) => all[name](app, button, onError));
@@ -35,15 +34,9 @@ export function createHeader(host, app, overlays, onError) {
   });
   const more = opener("plain square", "openOverflowMenu");
   fill(more, icon("more"));
-  fill(
-    host,
-    h("h1", null, "Consensus Playground"),
-    about,
-    h("nav", { class: "header-end" }, gallery, course, share, language, more),
-  );
+  host.append(h("nav", { class: "header-end" }, gallery, course, share, language, more));
 
   const relabel = () => {
-    about.textContent = app.t("header.about");
     fill(share, icon("share", 15), h("span", { class: "wide-only" }, app.t("header.share")));
     share.setAttribute("aria-label", app.t("header.share"));
     gallery.textContent = app.t("header.gallery");

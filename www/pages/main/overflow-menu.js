@@ -46,7 +46,7 @@ export function openOverflowMenu(app, button, onError) {
     ...manualRows(app),
     { heading: app.t("header.run") },
     { label: app.t("more.steps"), icon: "list", run: () => app.panels.show("steps") },
-    ...diagramRows(app),
+    diagramRow(app),
     { label: app.t("more.nodes"), icon: "search", run: () => app.panels.show("inspector") },
     {
       label: app.t(app.run.hasSource ? "code.open" : "code.openBuiltIn"),
@@ -157,11 +157,9 @@ function manualRows(app) {
   return href ? [{ content: nodesOf(row) }] : [];
 }
 
-/** The bar of a narrow page has no room for the diagram's button. @param {App} app */
-function diagramRows(app) {
+/** @param {App} app */
+function diagramRow(app) {
   const toggle = document.getElementById("diagram-toggle");
-  if (!toggle || toggle.checkVisibility()) return [];
-  return [
-    { label: app.t("bar.diagram"), icon: "up", checked: toggle.ariaExpanded === "true", run: () => toggle.click() },
-  ];
+  const checked = toggle?.ariaExpanded === "true";
+  return { label: app.t("bar.diagram"), icon: "up", checked, run: () => toggle?.click() };
 }

@@ -1,4 +1,4 @@
-// The name of the open run, above the stage: the protocol and the run's name, which opens the run's menu.
+// The name of the open run, in the header: the protocol and the run's name, which opens the run's menu.
 
 import { fill, h, icon } from "../../lib/dom.js";
 
@@ -27,7 +27,7 @@ export function createRunName(host, app, overlays, controls, onError) {
   );
   const undo = h("button", { type: "button", class: "plain with-icon undo", hidden: true });
   undo.addEventListener("click", () => void app.undo.pop());
-  fill(host, chooser, undo);
+  host.append(chooser, undo);
   const showUndo = () => {
     undo.hidden = app.undo.count === 0;
   };

@@ -9,11 +9,7 @@ import { isNarrow } from "../../lib/narrow.js";
 export function createSourceButtons(app) {
   document
     .querySelector("#name .chooser")
-    ?.after(
-      sourceButton(app, "protocol", "command", "protocol.edit"),
-      sourceButton(app, "code", "steps", "code.open"),
-      sourceButton(app, "script", "command", "sql.edit"),
-    );
+    ?.after(sourceButton(app, "protocol", "protocol.edit"), sourceButton(app, "script", "sql.edit"));
   // A narrated run has notes and opens at its first step. Any other SQL run is the user's own, so its script is shown
   // beside it.
   const showSql = () => {
@@ -30,8 +26,8 @@ export function createSourceButtons(app) {
   showDraft();
 }
 
-/** @param {App} app @param {string} panel @param {string} iconName @param {import("../../locale/keys.js").Key} key */
-function sourceButton(app, panel, iconName, key) {
+/** @param {App} app @param {string} panel @param {import("../../locale/keys.js").Key} key */
+function sourceButton(app, panel, key) {
   const [words, short] = [h("span", { class: "wide-only" }), h("span", { class: "narrow-only" })];
   const button = h(
     "button",
@@ -41,7 +37,7 @@ function sourceButton(app, panel, iconName, key) {
       hidden: true,
       onclick: () => app.panels.show(panel, { focus: true }),
     },
-    icon(iconName, 14),
+    icon("command", 14),
     words,
     panel === "script" && short,
   );

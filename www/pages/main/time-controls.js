@@ -1,4 +1,5 @@
-// The part of the bar that moves through the whole run: the scrubber, the choice of branch and the diagram's button.
+// The part of the bar that moves through the whole run: the scrubber, the choice of branch and the button that
+// closes the diagram.
 
 import { fill, h, icon } from "../../lib/dom.js";
 import { isNarrow } from "../../lib/narrow.js";
@@ -51,11 +52,14 @@ function createDiagramButton(drawer, app, overlays) {
     type: "button",
     id: "diagram-toggle",
     class: "edge with-icon wide-only",
+    hidden: true,
     onclick: toggle,
   });
 
   function relabel() {
-    fill(button, icon(drawer.hidden ? "up" : "down"), app.t("bar.diagram"));
+    fill(button, icon("down"), app.t("bar.diagram"));
+    if (drawer.hidden && document.activeElement === button) document.getElementById("bar")?.focus();
+    button.hidden = drawer.hidden;
     button.ariaExpanded = String(!drawer.hidden);
   }
 

@@ -44,10 +44,7 @@ export function createTransport(host, app, overlays, timeControls) {
   const off = h("span", { class: "off-count" });
   const rules = h("button", { type: "button", id: "rules", class: "edge with-icon", "aria-haspopup": "dialog" });
   rules.addEventListener("click", () => app.panels.show("rules"));
-  const steps = h("button", { type: "button", id: "steps", class: "edge with-icon wide-only" });
-  steps.addEventListener("click", () => app.panels.show(app.panels.current === "steps" ? "" : "steps"));
-  app.on("panel", (id) => (steps.ariaExpanded = String(id === "steps")));
-  fill(host, back, play, forward, skip, pace, now, timeControls, steps, rules);
+  fill(host, back, play, forward, skip, pace, now, timeControls, rules);
 
   const relabel = () => {
     for (const [element, key] of /** @type {const} */ ([
@@ -58,7 +55,6 @@ export function createTransport(host, app, overlays, timeControls) {
       element.setAttribute("aria-label", app.t(key));
       element.title = app.t(key);
     }
-    fill(steps, icon("list"), app.t("tabs.steps"));
     fill(rules, icon("rule"), app.t("tabs.rules"), off);
     told = "";
     showPlaying();
@@ -96,8 +92,11 @@ export function createTransport(host, app, overlays, timeControls) {
     told = key;
     toldAt = performance.now();
     const ahead = wordsAhead(app);
-    fill(next, ahead ? [app.t("bar.next"), h("b", null, ahead)] : []);
+    // Beside the moves of free play, a second sentence would compete with the headline.
+    const isShown = ahead && (app.run.byHand || !app.run.playground.hasPlay());
+    fill(next, isShown ? [app.t("bar.next"), h("b", null, ahead)] : []);
     next.title = ahead;
+    forward.title = [forward.ariaLabel, ahead].filter(Boolean).join(app.t("page.colon"));
   };
   const countRules = () => {
     const count = app.run.frame.notableRulesOff ?? 0;

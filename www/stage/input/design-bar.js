@@ -148,11 +148,8 @@ function showOutput(app, row, { ghost, printed, chosen }) {
 /** @param {StageControls["app"]} app @param {HTMLElement} row @param {Lasso} lasso */
 function showLoop(app, row, { start, end, property, text }) {
   const part = (/** @type {string} */ name, /** @type {string} */ words) => h("span", { class: name }, words);
-  const failure = property && [
-    h("b", null, app.t("design.fails", { property })),
-    " ",
-    text && app.t("design.requires", { text: app.translated(text) }),
-  ];
+  // Only a function without a docstring is called by its name.
+  const failure = property && [h("b", null, app.t("design.fails")), " ", text ? app.translated(text) : property];
   fill(
     row,
     h("p", null, failure),

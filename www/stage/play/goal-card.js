@@ -1,4 +1,4 @@
-// The “Can you…?” card: a list of goals, or one line where the list has no room. A click opens hints and “Show me”.
+// The line “Can you…?”, which shows one goal. A click opens all goals, with hints and “Show me”.
 
 import { plain } from "../../core/names.js";
 import { fill, h, icon } from "../../lib/dom.js";
@@ -11,21 +11,12 @@ import { setText } from "./text.js";
 const isTicked = ({ state }) => state === "earned" || state === "earlier";
 
 export class GoalCard {
-  #head = h("div", { class: "goals-head" });
-  #list = h("div", { class: "goals-list" });
   #line = h("button", { type: "button", class: "goals-line", "aria-haspopup": "dialog" });
   #announcement = h("span", { class: "unseen", role: "status" });
-  element = h(
-    "div",
-    { class: "goals", role: "group", hidden: true },
-    this.#head,
-    this.#list,
-    this.#line,
-    this.#announcement,
-  );
+  element = h("div", { class: "goals", role: "group", hidden: true }, this.#line, this.#announcement);
   /** @type {TickedGoal[]} */
   #goals = [];
-  /** The id of the goal that was reached last. The folded card shows that goal until the user acts again. */
+  /** The id of the goal that was reached last. The line shows that goal until the user acts again. */
   #latest = "";
   /** The displayed data, as text. */
   #shown = "";
@@ -36,7 +27,7 @@ export class GoalCard {
     this.app = app;
     this.overlays = overlays;
     this.showSolution = showSolution;
-    this.#line.addEventListener("click", () => this.#openHints(this.#goals, this.#line));
+    this.#line.addEventListener("click", () => this.#openHints());
     app.on(["act", "open"], () => {
       this.#latest = "";
       setText(this.#announcement, "");
@@ -44,9 +35,7 @@ export class GoalCard {
   }
 
   focus() {
-    [...this.element.querySelectorAll("button")]
-      .find((button) => button.checkVisibility())
-      ?.focus({ preventScroll: true });
+    this.#line.focus({ preventScroll: true });
   }
 
   /** @param {TickedGoal[]} goals */
@@ -61,7 +50,7 @@ export class GoalCard {
       const titles = reached.map(({ title }) => app.words(title)).join(app.t("page.and"));
       setText(this.#announcement, app.t("play.reached", { titles, count }));
     }
-    const data = JSON.stringify([goals.map(({ title, state }) => [title, state]), this.#latest, app.language]);
+    const data = JSON.stringify([goals.map((goal) => [this.#wording(goal), goal.state]), this.#latest]);
     if (goals.length > 0 && data !== this.#shown) this.#render(count);
     this.#shown = data;
   }
@@ -70,28 +59,19 @@ export class GoalCard {
   #render(count) {
     const goals = this.#goals;
     const heading = (this.element.ariaLabel = this.app.t("play.goals"));
-    fill(this.#head, h("b", null, heading), h("small", null, count));
-    for (const button of [...this.#list.children].slice(goals.length)) button.remove();
-    goals.forEach((goal, index) => fill(this.#list.children[index] ?? this.#addButton(index), this.#row(goal)));
     const featured = goals.find(({ id }) => id === this.#latest) ?? goals.find((goal) => !isTicked(goal)) ?? goals[0];
     fill(this.#line, h("b", null, heading), this.#title(featured), h("small", null, count), icon("up", 14));
   }
 
-  /** @param {number} index */
-  #addButton(index) {
-    const button = h("button", { type: "button", class: "goal", "aria-haspopup": "dialog" });
-    button.addEventListener("click", () => this.#openHints([this.#goals[index]], button));
-    return this.#list.appendChild(button);
-  }
-
   /**
    * A goal's title, with a remark if it needs a rule switched off. Without the remark, the goal would suggest that the
-   * protocol is unsafe.
+   * protocol is unsafe. A goal that the user has reached with all rules on has no such remark.
    * @param {Goal} goal
    */
-  #wording({ title, rulesOff }) {
+  #wording({ title, rulesOff, reachedAt }) {
     const { app } = this;
-    return rulesOff.length > 0 ? app.t("play.needsRuleOff", { title: app.words(title) }) : app.words(title);
+    const needsRuleOff = rulesOff.length > 0 && (reachedAt === null || Boolean(app.run.frame.notableRulesOff));
+    return needsRuleOff ? app.t("play.needsRuleOff", { title: app.words(title) }) : app.words(title);
   }
 
   /** @param {TickedGoal} goal */
@@ -125,9 +105,9 @@ export class GoalCard {
     ];
   }
 
-  /** Of several goals, each hint stays folded until it is asked for. @param {TickedGoal[]} goals @param {HTMLElement} opener */
-  #openHints(goals, opener) {
-    const { app } = this;
+  /** Of several goals, each hint stays folded until it is asked for. */
+  #openHints() {
+    const [{ app }, goals, opener] = [this, this.#goals, this.#line];
     const help = (/** @type {Goal} */ goal) => {
       const onclick = closing(() => this.showSolution(goal));
       const button = h("button", { type: "button", class: "edge", onclick }, app.t("play.showMe"));

@@ -8,7 +8,6 @@ import english from "../../locale/en.play.js";
 import { Again } from "./again.js";
 import { GoalCard } from "./goal-card.js";
 import { createMoves } from "./moves.js";
-import { CardPlacement } from "./placement.js";
 import { createSetback } from "./setback.js";
 import { Solution } from "./solution.js";
 import { setText } from "./text.js";
@@ -17,6 +16,9 @@ import { Ticks } from "./ticks.js";
 /** @import { PlayView } from "../../../crates/web/types/play.js" */
 
 addWords(english, () => import("../../locale/zh.play.js"));
+
+/** From this width of the stage, the moves and the goals share one row. */
+const SINGLE_ROW_WIDTH = 820;
 
 /** @type {PlayView} */
 const NOTHING = {
@@ -37,7 +39,9 @@ export function addPlay(controls) {
   const again = new Again(app);
   /** @type {GoalCard} */
   const card = new GoalCard(controls, again, (goal) => void solution.show(goal));
-  new CardPlacement(stage, card.element);
+  const fitRow = () => stage.host.classList.toggle("is-narrow", stage.host.clientWidth < SINGLE_ROW_WIDTH);
+  fitRow();
+  new ResizeObserver(() => requestAnimationFrame(fitRow)).observe(stage.host);
   const setback = createSetback();
   const mistake = h("p", { class: "play-mistake", role: "alert" });
   moves.element.append(again.element);
