@@ -46,7 +46,8 @@ test("the headline keeps its place and size through a stuck run, and names no id
       await idle(page);
       const { text, ...look } = await page.locator(".sentence-words").evaluate((words) => {
         const range = new Range();
-        range.selectNode(document.createTreeWalker(words, NodeFilter.SHOW_TEXT).nextNode());
+        const isText = ({ data }) => data.length > 0;
+        range.selectNode(document.createTreeWalker(words, NodeFilter.SHOW_TEXT, isText).nextNode());
         const [{ x, y }] = range.getClientRects();
         const isWhole = words.offsetHeight <= words.parentElement.clientHeight;
         return { text: words.innerText, x, y, size: getComputedStyle(words).fontSize, isWhole };

@@ -144,6 +144,18 @@ test("a move that comes too late says so, and offers the moment again", async (c
   assert.equal((await state(page)).index, (await state(page)).length);
 });
 
+test("the remarks on a late move and on a quiet run end with the next action", async (context) => {
+  const page = await start(context, "?lang=en&scenario=two_phase_commit/play", { held: true });
+  await playUntilSaid(page, /A new transfer can commit/);
+  await button(page, "Crash the coordinator").click();
+  await page.getByText(/^That move came too late to /).waitFor();
+  await button(page, "Next event").click();
+  await page.getByText("No significant event is near.").waitFor();
+  await button(page, /^Restart/).click();
+  await idle(page);
+  assert.deepEqual(await page.locator(".toast").allInnerTexts(), []);
+});
+
 test("choosing an isolation level earns the tick that it leads to", async (context) => {
   const page = await start(context, "?lang=en&scenario=written/sql-isolation-play", STILL);
   await button(page, "T1: commit").click();

@@ -53,7 +53,8 @@ test("sentences are fetched after the first note, and again after a silent failu
 
 test("a note is the headline at its step, then numbered in the line below, until the user acts", async () => {
   const { run, playback, caption } = await opened("raft/leader-election", 10);
-  const note = "Five computers must agree on one leader. n4 asks for votes: it has its own, and with two more it leads.";
+  const note =
+    "Five computers must agree on one leader. n4 asks for votes: it has its own, and with two more it leads.";
   assert.equal(caption.read().text, note);
   playback.step(1);
   const { text, heading, marked, aside } = caption.read();

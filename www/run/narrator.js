@@ -11,6 +11,7 @@ import { markChanges } from "../drawing/changes.js";
 import { authorText, readingMs } from "./notes.js";
 import { RATE } from "./playback.js";
 import { questionOf } from "./question.js";
+import { withRuleNames } from "./rule-names.js";
 import { SituationWatch } from "./situation.js";
 import { joinSentences, noteHeading, sentenceCaption } from "./step-caption.js";
 import "./sentences.js";
@@ -327,7 +328,7 @@ export class Narrator {
     const { page } = this;
     const { run } = page;
     const text = authorText(run, page, index);
-    if (text) return { text, ...this.#questionAt(index) };
+    if (text) return { text: withRuleNames(text, run.descriptor), ...this.#questionAt(index) };
     if (index === 0) return { text: run.frame.remark || this.#invitation() };
     const step = this.#sentence(index);
     const summary = page.undo.last || run.editor ? "" : page.words(run.about.about);

@@ -29,7 +29,7 @@ import { keepTheme, startTheme } from "../lib/theme.js";
  * @property {import("../drawing/layouts/context.js").Context} layout the stage has a new layout, which is not yet painted
  * @property {string} omitted the labels that do not fit on the stage, for the end of the caption
  * @property {import("../drawing/layouts/context.js").Input["overlay"]} overlay further marks for the stage
- * @property {{text: string, kind: string, button?: ToastButton}} toast
+ * @property {{text: string, kind: string, button?: ToastButton, isOutdated?: () => boolean}} toast
  * @property {{permille: number, stop: () => void} | null} progress of a long replay; null when it is over
  * @property {unknown} failure an internal error, or a file that could not be fetched
  */
@@ -90,11 +90,12 @@ export class Page extends Emitter {
 
   /**
    * @param {string} text
-   * @param {string} [kind] `info`; `bad`; or `offer` and `update`, which stay until they are closed
+   * @param {string} [kind] `info`, `bad`, `offer`, or `update`, which stays until it is closed
    * @param {ToastButton} [button]
+   * @param {() => boolean} [isOutdated] closes a toast that is true only of the present state of the run
    */
-  toast(text, kind = "info", button) {
-    this.#page.emit("toast", { text, kind, button });
+  toast(text, kind = "info", button, isOutdated) {
+    this.#page.emit("toast", { text, kind, button, isOutdated });
   }
 
   /** Reports an error after which the page cannot simply continue. */

@@ -5,6 +5,7 @@ import { addWords } from "../i18n/i18n.js";
 import english from "../locale/en.caption.js";
 import { authorText } from "./notes.js";
 import { accountOf, reasonOf } from "./reason.js";
+import { withRuleNames } from "./rule-names.js";
 
 /**
  * @import { Note, Playground } from "../core/types.js"
@@ -46,7 +47,7 @@ function sentenceAt(playground, index) {
 export function sentenceCaption({ playground, descriptor, frame }, texts, index) {
   const sentence = sentenceAt(playground, index);
   if (!sentence) return { text: frame.last.text };
-  const named = (/** @type {string | null} */ text) => withNames(playground, text ?? "");
+  const named = (/** @type {string | null} */ text) => withRuleNames(withNames(playground, text ?? ""), descriptor);
   // There is room for one rule. The Rules panel marks all rules of a step.
   const rule = sentence.rules.find(({ isMissed }) => isMissed) ?? sentence.rules.at(0);
   const step = {

@@ -18,9 +18,13 @@ const SHOWN_MAX = 3;
 export function createToasts(host, page, closing) {
   createProgress(host, page, closing);
   offerUpdates(page);
-  page.on("toast", ({ text, kind, button }) => {
+  page.on("toast", ({ text, kind, button, isOutdated }) => {
     for (const other of host.children) if (other.getAttribute("data-text") === text) other.remove();
-    const close = () => toast.remove();
+    const stopWatching = isOutdated && page.on("change", () => isOutdated() && close());
+    const close = () => {
+      stopWatching?.();
+      toast.remove();
+    };
     const toast = h(
       "div",
       { class: `toast ${kind}`, data: { text } },

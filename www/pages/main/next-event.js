@@ -17,7 +17,7 @@ export async function goToNextEvent(app) {
     const { playground, frame } = run;
     const target = playground.nextEvent();
     playback.isPausedByUser = true;
-    if (target === null) return app.toast(app.t("bar.noEvent"));
+    if (target === null) return app.toast(app.t("bar.noEvent"), "info", undefined, () => run.frame !== frame);
     for (let index = frame.cursor.index + 1; index <= target && playground.forward(); index++)
       if (playground.note()?.index === index) break;
     playback.jump();

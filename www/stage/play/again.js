@@ -128,8 +128,15 @@ export class Again {
     const since = Math.min(...tried.map(({ id }) => this.#attempts.get(id) ?? 0));
     for (const { id } of tried) this.#unjudged.delete(id);
     if (goals.some(({ reachedAt }) => reachedAt !== null && reachedAt > since)) return;
-    const late = tried.find(({ id }) => this.isLate(id));
+    // After an earlier action, the obstacle may be that action's effect, and not the time.
+    const late = tried.find(({ id }) => this.#attempts.get(id) === this.#firstActionAt && this.isLate(id));
+    if (!late) return;
+    const [{ playground }, { last }] = [app.run, app.undo];
+    const isOutdated = () =>
+      playground !== app.run.playground ||
+      last !== app.undo.last ||
+      this.#view.goals.some(({ id, reachedAt }) => id === late.id && reachedAt !== null);
     const retry = { words: app.t("play.retry"), run: () => void this.start(false) };
-    if (late) app.toast(app.t("play.tooLate", { title: app.words(late.title) }), "info", retry);
+    app.toast(app.t("play.tooLate", { title: app.words(late.title) }), "info", retry, isOutdated);
   }
 }

@@ -2,6 +2,7 @@
 
 import { plain } from "../../core/names.js";
 import { fill, h, icon } from "../../lib/dom.js";
+import { withRuleNames } from "../../run/rule-names.js";
 import { closing, openPanel, popTitle, standBelow } from "../../ui/popover.js";
 import { setText } from "./text.js";
 
@@ -38,8 +39,8 @@ export class GoalCard {
     this.#line.focus({ preventScroll: true });
   }
 
-  /** @param {TickedGoal[]} goals */
-  update(goals) {
+  /** @param {TickedGoal[]} goals @param {string} [shownId] the goal whose solution is playing */
+  update(goals, shownId) {
     const { app } = this;
     this.#goals = goals;
     this.element.hidden = goals.length === 0;
@@ -50,6 +51,7 @@ export class GoalCard {
       const titles = reached.map(({ title }) => app.words(title)).join(app.t("page.and"));
       setText(this.#announcement, app.t("play.reached", { titles, count }));
     }
+    this.#latest = shownId ?? this.#latest;
     const data = JSON.stringify([goals.map((goal) => [this.#wording(goal), goal.state]), this.#latest]);
     if (goals.length > 0 && data !== this.#shown) this.#render(count);
     this.#shown = data;
@@ -114,7 +116,7 @@ export class GoalCard {
       return h(
         "div",
         { class: "goal-help" },
-        h("p", null, app.words(goal.hint)),
+        h("p", null, withRuleNames(app.words(goal.hint), app.run.descriptor, goal.rulesOff)),
         goal.reachedAt === null && this.again.isLate(goal.id) && this.#secondTry(),
         goal.rulesOff.map((id) => this.#ruleButton(id)),
         button,

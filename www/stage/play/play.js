@@ -62,7 +62,7 @@ export function addPlay(controls) {
     // A challenge of the course has its own button.
     again.update(view, solution.isOpen || Boolean(run.editor || app.lesson.id));
     // While the run is being edited no goals are shown: an author cannot complete them, and needs the space.
-    card.update(run.editor ? [] : ticks.update(view.goals, !solution.isOpen));
+    card.update(run.editor ? [] : ticks.update(view.goals, !solution.isOpen), solution.goalId);
     if (!view.isPending) return;
     // The core checks the goals of a long run in several calls.
     shown = [];
@@ -84,7 +84,7 @@ export function addPlay(controls) {
 
   function update() {
     const { playground, frame } = run;
-    const state = [frame, stage.watched, app.language, run.editor];
+    const state = [frame, stage.watched, app.language, run.editor, solution.goalId];
     if (playground === waiting || state.every((value, index) => value === shown[index])) return;
     shown = state;
     try {

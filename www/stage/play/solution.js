@@ -40,6 +40,10 @@ export class Solution {
     return this.#own !== null;
   }
 
+  get goalId() {
+    return this.#shown?.goal.id;
+  }
+
   /** @param {Goal} goal */
   async show(goal) {
     const { run, playback } = this.app;
@@ -50,6 +54,7 @@ export class Solution {
       if (!(await run.openText(text, { isModified: false, plays: false, isPreview: true }))) return this.#discard();
       this.#shown = { goal, end: run.frame.cursor.length };
       this.#update();
+      this.app.changed();
       this.#back.focus({ preventScroll: true });
       playback.play();
     } catch (error) {

@@ -158,7 +158,7 @@ function addEvents(context, siteOf, avoid) {
   for (const { sent, ended, role } of messages) {
     for (const step of [sent, ended]) minor.set(step, role === "minor" && minor.get(step) !== false);
   }
-  steps.slice(0, now + 1).forEach(({ lane, cause }, step) => {
+  steps.slice(0, now + 1).forEach(({ lane, cause, isCommand }, step) => {
     if (lane === null || (step === 0 && isCropped(diagram))) return;
     const site = siteOf(step, lane);
     const key = `event ${first + step}`;
@@ -171,9 +171,11 @@ function addEvents(context, siteOf, avoid) {
       if (step === now && !cone) chart.event({ ...dot, key: `${key} ring`, radius: radius + EVENT.ring, style });
     }
     if (!cause || !needsCause(context, step, site, minor.get(step))) return;
+    const name = plain(cause, context.descriptor);
     chart.label({
       key: `${key} cause`,
-      texts: [plain(cause, context.descriptor)],
+      // The bare name of a timer, such as “answer”, would read as something that has arrived.
+      texts: [isCommand ? name : context.t("stage.timer", { name })],
       priority: "optional",
       style: { colour: "soft", fill: cone ? undefined : "bg" },
       positions: (size) => chart.beside(inflate(areaOf(site), EVENT.ring / 2), size, 0, [0]),
