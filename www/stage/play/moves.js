@@ -42,7 +42,9 @@ export function createMoves(app, host) {
   /** @param {HTMLElement} button @param {number} clicks the number of this click in a double or triple click */
   function press(button, clicks) {
     // The second half of a double click must not restart the node that the first has crashed.
-    if (clicks === 2 && button.dataset.alternative !== pressed) return;
+    // The core is asked, because on a slow device the button may still show the former move.
+    const present = () => run.playground.play().moves.find(({ id }) => id === button.dataset.move)?.alternative;
+    if (clicks === 2 && String(present()) !== pressed) return;
     pressed = button.dataset.alternative;
     if (performance.now() - (replacedMs.get(button) ?? -Infinity) < REACTION_MS)
       return app.toast(app.t("play.replaced", { title: button.textContent }));
