@@ -165,7 +165,7 @@ impl Formula {
                 nodes
             ),
             (false, down) => phrase!(
-                "With f = {0} of {1} down the others go on, so both sides of a partition can.",
+                "Quorums this small would go on with f = {0} of {1} down, so on both sides of a partition.",
                 down,
                 nodes
             ),

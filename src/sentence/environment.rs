@@ -106,7 +106,8 @@ pub(super) fn event(world: &World, action: &ActionKind) -> Phrase {
     }
 }
 
-/// The reason why a message was lost; `None` if it would have arrived had it not been dropped.
+/// The reason why a message was lost; `None` if that is unknown, or if it would have arrived had it not been
+/// dropped.
 fn reason_for_loss(world: &World, message: &MessageInfo) -> Option<Phrase> {
     match (message.from, message.to) {
         (_, to) if world.is_stopped(to) => Some(phrase!("{0} is down", to)),
@@ -124,6 +125,12 @@ fn reason_for_loss(world: &World, message: &MessageInfo) -> Option<Phrase> {
         _ if world.envelope(message.id).is_some_and(|it| it.is_severed) => {
             Some(phrase!("the connection is broken"))
         }
-        _ => message.lost.then(|| phrase!("the network is unreliable")),
+        _ if !message.lost => None,
+        // The node may have restarted since. If the link loses messages too, the cause is unknown.
+        (from, to) if world.config().crash_loses_messages() == Some(true) => {
+            (world.link(from, to).loss_permille == 0)
+                .then(|| phrase!("it was in flight during a crash"))
+        }
+        _ => Some(phrase!("the network is unreliable")),
     }
 }

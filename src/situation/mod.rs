@@ -25,7 +25,7 @@ use std::task::{Context, Poll, Waker};
 use crate::course::play::Play;
 use crate::world::World;
 use acknowledged::Danger;
-use job::{Job, Verdict};
+use job::{Claim, Job, Verdict};
 use lab::{Lab, Undecided};
 use probe::chosen;
 use remedy::{Failure, Remedy};
@@ -104,8 +104,12 @@ async fn assess(lab: &Lab, world: World, play: &Play) -> Result<Option<Situation
         has_changed |= later.is_some();
         world = later.unwrap_or(world);
     }
+    // An author's “no node can enter” is about new attempts, but would stand beside one that still succeeds.
+    let awaits_calm =
+        verdicts.iter().any(|it| !it.works && matches!(it.claim, Claim::Declared(..)));
     let holds_earlier = steady.first.step() == world.step()
         || !has_changed
+            && !awaits_calm
             && chosen(&steady.first) == chosen(&world)
             && job::verdicts(lab, &jobs, &steady.first).await.is_ok_and(|it| it == verdicts);
     let danger = acknowledged::danger(lab, &world, &verdicts).await.ok().flatten();

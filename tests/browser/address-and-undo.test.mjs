@@ -58,7 +58,7 @@ for (const [size, options] of Object.entries(SIZES)) {
     await idle(friend.page);
     assert.match(
       await friend.page.locator("#sentence").textContent(),
-      /^Note at step \d+: From here on this run goes a way of its own/,
+      / Note at step \d+: From here on this run goes a way of its own/,
     );
     assert.ok(await friend.page.locator(".play.invites").isVisible());
     await friend.page.locator(".play").click();

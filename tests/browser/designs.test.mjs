@@ -142,7 +142,7 @@ test("the editor reports on a design, follows its cluster, and shows all errors"
   await page.locator(".cm-line", { hasText: "Duelling" }).waitFor();
   await press(page, "Check");
   await press(page, "Check without “one proposer”");
-  await page.locator(".design-loop", { hasText: /Liveness is violated.*for ever/ }).waitFor();
+  await page.locator(".design-loop", { hasText: /The goal that is missed.*for ever/ }).waitFor();
   calm();
 
   const embed = await visit("loop", `<${ELEMENT} scenario="${await linkOf(page)}" speed="8"></${ELEMENT}>`);

@@ -397,7 +397,7 @@ test("the caption gives the reason of a violation, unless a note of that step do
   await opened(page, 2);
   await idle(page);
   const [reason, note] = await page.locator(".sentence.bad").allInnerTexts();
-  assert.match(reason, /Invariant violated: .*n1.*n2.*term 1/);
+  assert.match(reason, /^Both n1 and n2 became leader of term 1/);
   assert.equal(note, "Two leaders.");
   calm();
   await page.close();

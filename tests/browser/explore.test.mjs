@@ -23,8 +23,8 @@ useBrowser();
 const panel = (page) => page.locator("#panel-explore");
 const result = (page, words) => panel(page).getByRole("heading", { name: words }).waitFor();
 
-/** The line above the stage, without the words that the card puts before it once its script has come. */
-const reasonShown = async (page) => (await page.locator("#sentence").innerText()).replace(/^Invariant violated: /, "");
+/** The headline, without the line below it. */
+const reasonShown = (page) => page.locator(".sentence-words > span").evaluate((words) => words.firstChild.textContent);
 
 /** Opens a scenario of three nodes at rest, with the panel shown. */
 async function exploring(text, options = {}) {

@@ -422,7 +422,7 @@ test("in an embed, a goal's hint switches off the rule that the goal needs", asy
   const { page, calm } = await visit("rule", `<${ELEMENT} scenario="${MOVES}${goal}" speed="8"></${ELEMENT}>`);
   await opened(page);
   await idle(page);
-  await openHint(page, "skip the pre-vote");
+  await page.locator(".goals-line").click();
   await button(page, "Switch off “pre vote”").click();
   await button(page, "Crash n3").click();
   await page.getByRole("status").getByText("Goal reached: skip").waitFor();

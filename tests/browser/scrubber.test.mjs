@@ -40,7 +40,7 @@ test("the scrubber marks notes, faults and the violation, which a nearby press r
   }
   const { width } = await scrubberOf(page).boundingBox();
   const [violation] = expected.violation;
-  const x = 7 + ((width - 14) * (violation - 2)) / (await cursorOf(page)).length;
+  const x = 7 + ((width - 14) * violation) / (await cursorOf(page)).length - 5;
   await scrubberOf(page).click({ position: { x, y: 15 } });
   assert.equal((await cursorOf(page)).index, violation);
   const [note, { length }] = [expected.note[2], await cursorOf(page)];
@@ -108,15 +108,13 @@ test("the diagram opens from the menu and grows by its upper edge, with the poin
   calm();
 });
 
-test("on a laptop the scrubber is wide, and a toast covers neither the stage nor a control", async () => {
+test("on a laptop the scrubber is wide, and a toast covers neither the stage nor the header", async () => {
   const { page } = await open(browser, server.address, FIGURE_8, { viewport: { width: 1280, height: 720 } });
   assert.ok((await scrubberOf(page).boundingBox()).width >= 240);
   await page.evaluate(() => probe.toast("A long sentence. ".repeat(7)));
   const toast = await page.locator(".toast").boundingBox();
-  for (const part of await page.locator("#main, #header button:visible").all()) {
-    const { x, y } = await part.boundingBox();
-    assert.ok(toast.x + toast.width <= x || toast.y + toast.height <= y);
-  }
+  const [header, stage] = await Promise.all(["#header", "#stage"].map((part) => page.locator(part).boundingBox()));
+  assert.ok(header.y + header.height <= toast.y && toast.y + toast.height <= stage.y, JSON.stringify(toast));
   await page.close();
 });
 

@@ -41,7 +41,7 @@ test("a teacher hides a line, a student fails and then passes, and the student's
   await press(page, "Show the run");
   await page.waitForFunction(() => probe.frame.cursor.length === 3);
   await stepForward(page);
-  await shows(page, "#sentence", /This makes step 2 possible\.\s*n\d’s .*timer/);
+  await shows(page, "#sentence", /n\d’s .*timer.*This makes step 2 possible\./);
   await answer("my.votes |= {sender}");
   await shows(page, ".task-verdict", "Passed.");
   await press(page, "Link");

@@ -57,6 +57,7 @@ export default {
   "settings.rest-high": "longest rest",
 
   "formulas.heading": "Safety conditions",
+  "formulas.ruleOff": "A rule is off, so they guarantee nothing.",
   "formulas.holds": "holds",
   "formulas.fails": "does not hold",
   "formulas.nowHolds": "{filled} holds",

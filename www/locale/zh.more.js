@@ -58,6 +58,7 @@ export default {
   "settings.rest-high": "最长间歇",
 
   "formulas.heading": "安全性依据",
+  "formulas.ruleOff": "有规则已关闭，这些条件不再构成保证。",
   "formulas.holds": "成立",
   "formulas.fails": "不成立",
   "formulas.nowHolds": "{filled} 成立",

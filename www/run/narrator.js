@@ -331,6 +331,9 @@ export class Narrator {
     if (text) return { text: withRuleNames(text, run.descriptor), ...this.#questionAt(index) };
     if (index === 0) return { text: run.frame.remark || this.#invitation() };
     const step = this.#sentence(index);
+    // With other settings, free play opens without its note, and often at a mere wait.
+    if (this.#hasMoves && index === run.about.openAt && !step.pattern && !step.mood && this.#invitation())
+      return { text: this.#invitation() };
     const summary = page.undo.last || run.editor ? "" : page.words(run.about.about);
     // In free play, the opening's note is soon out of date.
     const story = this.#hasMoves || step.mood ? "" : noteHeading(run.note, page) || summary;

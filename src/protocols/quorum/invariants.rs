@@ -257,7 +257,7 @@ fn check_floor(
         let Sizes { n, r, w, .. } = sizes;
         let value = value_words(missed.value.as_ref());
         let missed = phrase!("{0} = {1} with version {2}", key, value, missed.stamp);
-        let sizes = phrase!("R + W = {0} and N = {1}", r + w, n);
+        let sizes = phrase!("the settings give R + W = {0} and N = {1}", r + w, n);
         report(READS_SEE_COMPLETED_PUTS, words(missed, sizes));
     }
 }

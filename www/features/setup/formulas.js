@@ -2,6 +2,7 @@
 // it holds, what follows, and its quorums drawn.
 
 import { namesOf, quorumSets } from "../../core/quorums.js";
+import { withRuleNames } from "../../run/rule-names.js";
 import { heading, icon, quiet } from "../../ui/components.js";
 import { html } from "../../ui/html.js";
 import { quorumPicture } from "./quorum-picture.js";
@@ -11,6 +12,10 @@ import { quorumPicture } from "./quorum-picture.js";
 
 /** @param {App} app @param {Formula[]} formulas */
 export function formulaSection(app, formulas) {
+  const { descriptor, frame } = app.run;
+  const ids = descriptor.rules.map(({ id }) => id);
+  // The formulas follow from the settings alone.
+  const caveat = frame.notableRulesOff ? app.t("formulas.ruleOff") : "";
   const rows = formulas.map(
     ({ text, filled, holds, meaning, quorums }, index) => html`
       <li class="formula ${holds ? "ok" : "bad"}">
@@ -22,10 +27,10 @@ export function formulaSection(app, formulas) {
           </span>
         </p>
         ${quorums.length > 0 && picture(app, quorums, index)}
-        ${quiet(sentence(meaning, app.language === "zh" ? "。" : "."))}
+        ${quiet(sentence(withRuleNames(meaning, descriptor, ids), app.t("page.stop")))}
       </li>`,
   );
-  return rows.length > 0 && html`${heading(app.t("formulas.heading"))}<ul class="formula-list">${rows}</ul>`;
+  return rows.length > 0 && html`${heading(app.t("formulas.heading"), caveat)}<ul class="formula-list">${rows}</ul>`;
 }
 
 /** A remark of the core, as a sentence of its own. @param {string} words @param {string} end */

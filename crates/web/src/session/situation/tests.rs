@@ -31,9 +31,31 @@ fn said(text: &str) -> String {
     said_in(&mut at_end(text), Language::En)
 }
 
+/// A subject's free play, after further steps.
+fn played(id: &str, steps: &str) -> Session {
+    let text = presets::find(id).unwrap().text;
+    at_end(&text.replacen("\nmove ", &format!("\n{steps}\n\nmove "), 1))
+}
+
+#[test]
+fn a_failure_in_the_authors_words_waits_for_an_attempt_that_still_succeeds() {
+    // n1 has left, and its reply lets n2 enter.
+    let mut session = played("written/ricart-agrawala-play", "step 4\npause n1");
+    assert!(!said_in(&mut session, Language::En).contains("cannot enter"));
+    session.timeline_mut().run_until(2000);
+    assert!(said_in(&mut session, Language::En).contains("cannot enter until n1 resumes"));
+}
+
+#[test]
+fn a_message_that_a_crash_has_lost_is_not_blamed_on_the_network() {
+    let mut session = played("written/wal-play", "crash n3\nrestart n3\nstep 1");
+    let text = session.sentence(session.cursor().index).unwrap().text;
+    assert!(text.as_str().ends_with("is lost: it was in flight during a crash."), "{text}");
+}
+
 #[test]
 fn a_chosen_value_is_named_from_the_step_at_which_a_client_learns_it() {
-    let mut session = at_end(presets::find("paxos/play").unwrap().text);
+    let mut session = played("paxos/play", "");
     assert!(!said_in(&mut session, Language::En).contains("chosen"));
     session.timeline_mut().run_until(1000);
     assert_eq!(said_in(&mut session, Language::En), "“tea” is chosen.");
@@ -41,8 +63,7 @@ fn a_chosen_value_is_named_from_the_step_at_which_a_client_learns_it() {
 
 #[test]
 fn a_repair_that_helps_only_while_a_message_is_in_flight_is_not_offered() {
-    let text = presets::find("written/wal-play").unwrap().text;
-    let mut session = at_end(&text.replacen("\nmove ", "\npartition n3\n\nmove ", 1));
+    let mut session = played("written/wal-play", "partition n3");
     assert!(!said_in(&mut session, Language::En).contains("until the network heals"));
     session.timeline_mut().run_until(1000);
     let later = said_in(&mut session, Language::En);
