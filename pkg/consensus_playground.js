@@ -4259,7 +4259,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_72de653055ea821ebb18c7934: function() {
+        build_8e276a0bcac2200c0b0e17f9e: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

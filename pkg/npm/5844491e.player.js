@@ -1,1 +1,0 @@
-import{sa as c,ta as d,ua as e}from"./08d87d87.shared.js";import"./be4d4f3d.shared.js";import"./0ea26c15.shared.js";import{e as a,g as b}from"./ba0b6945.shared.js";import"./d13039ab.shared.js";import"./0caf59a4.shared.js";import"./f76dc4f4.shared.js";import"./e11781e0.shared.js";export{e as createPlayer,c as fetchCore,a as lastPanic,b as panicOnPurpose,d as repairFrameAddress};

@@ -1,0 +1,1 @@
+import{W as t}from"./0ea26c15.shared.js";var b=(m,r,n=[])=>m.replace(/(“?)\b([a-z\d]+(?:-[a-z\d]+)+)\b(”?)/g,(u,a,e,l)=>r.rules.some(f=>f.id===e)?a||l?a+t(e,r)+l:n.includes(e)||e.split("-").length>2?`“${t(e,r)}”`:u:u);export{b as a};

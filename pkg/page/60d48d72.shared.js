@@ -1,0 +1,1 @@
+import{gb as t}from"./main.js";var b=(m,r,n=[])=>m.replace(/(“?)\b([a-z\d]+(?:-[a-z\d]+)+)\b(”?)/g,(u,a,e,l)=>r.rules.some(f=>f.id===e)?a||l?a+t(e,r)+l:n.includes(e)||e.split("-").length>2?`“${t(e,r)}”`:u:u);export{b as a};
