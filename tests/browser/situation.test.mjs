@@ -135,7 +135,7 @@ test("a goal that was reached with all rules on does not say that a rule was off
 
 test("a move that comes too late says so, and offers the moment again", async (context) => {
   const page = await start(context, "?lang=en&scenario=two_phase_commit/play", { held: true });
-  await playUntilSaid(page, /A new transfer can commit/);
+  await playUntil(page, () => !probe.frame.next);
   await button(page, "Crash the coordinator").click();
   await page.getByText(/^That move came too late to /).waitFor();
   await button(page, "Back to that moment").click();
@@ -146,7 +146,7 @@ test("a move that comes too late says so, and offers the moment again", async (c
 
 test("the remarks on a late move and on a quiet run end with the next action", async (context) => {
   const page = await start(context, "?lang=en&scenario=two_phase_commit/play", { held: true });
-  await playUntilSaid(page, /A new transfer can commit/);
+  await playUntil(page, () => !probe.frame.next);
   await button(page, "Crash the coordinator").click();
   await page.getByText(/^That move came too late to /).waitFor();
   await button(page, "Next event").click();
