@@ -43,7 +43,8 @@ test("the scrubber marks notes, faults and the violation, which a nearby press r
   const x = 7 + ((width - 14) * violation) / (await cursorOf(page)).length - 5;
   await scrubberOf(page).click({ position: { x, y: 15 } });
   assert.equal((await cursorOf(page)).index, violation);
-  const [note, { length }] = [expected.note[2], await cursorOf(page)];
+  const isAlone = (step, at) => at > 0 && step - expected.note[at - 1] > 4;
+  const [note, { length }] = [expected.note.find(isAlone), await cursorOf(page)];
   await scrubberOf(page).click({ position: { x: 7 + ((width - 14) * note) / length - 3, y: 15 } });
   assert.equal((await cursorOf(page)).index, note);
   calm();
