@@ -25,6 +25,8 @@ async function marksOf(page, kind) {
 
 test("the scrubber marks notes, faults and the violation, which a nearby press reaches", async () => {
   const { page, calm } = await open(browser, server.address, "?scenario=raft/figure-8-without-the-rule", STILL);
+  // On a wider scrubber, a step is farther than a press near a note may be.
+  await page.setViewportSize({ width: 1000, height: 900 });
   const expected = await page.evaluate(() => {
     const steps = { note: probe.core.notes().map(({ index }) => index), fault: [], violation: [] };
     for (let index = probe.frame.cursor.length; index > 0; index--) {
@@ -43,8 +45,7 @@ test("the scrubber marks notes, faults and the violation, which a nearby press r
   const x = 7 + ((width - 14) * violation) / (await cursorOf(page)).length - 5;
   await scrubberOf(page).click({ position: { x, y: 15 } });
   assert.equal((await cursorOf(page)).index, violation);
-  const isAlone = (step, at) => at > 0 && step - expected.note[at - 1] > 4;
-  const [note, { length }] = [expected.note.find(isAlone), await cursorOf(page)];
+  const [note, { length }] = [expected.note[2], await cursorOf(page)];
   await scrubberOf(page).click({ position: { x: 7 + ((width - 14) * note) / length - 3, y: 15 } });
   assert.equal((await cursorOf(page)).index, note);
   calm();

@@ -65,22 +65,6 @@ test("a note is the headline at its step, then numbered in the line below, until
   assert.equal(caption.read().heading, "");
 });
 
-test("in free play, the opening's note is gone after its step", async () => {
-  const { playback, caption } = await opened("paxos/play", 2);
-  assert.match(caption.read().text, /wants “tea” to be chosen/);
-  playback.step(1);
-  assert.equal(caption.read().heading, "");
-});
-
-test("a violation's headline says what went wrong, and the step stands below it", async () => {
-  const { run, caption } = await opened("written/two-leaders", 0);
-  while (run.frame.last.violated.length === 0) run.page.playback.step(1);
-  const { text, aside, mood } = sentenceCaption(run, run.page, run.frame.cursor.index);
-  assert.deepEqual([text, mood], ["n1 and n2 have both won term 1.", "bad"]);
-  assert.equal(aside, sentenceAt(run, run.frame.cursor.index));
-  assert.doesNotMatch(caption.read().text, /Invariant|This fails/);
-});
-
 test("playing skips heartbeats and numbers the held sentence; pausing describes the present step", async () => {
   const { run, playback, caption } = await opened(LANDING);
   animate(40_000);
@@ -212,4 +196,20 @@ test("a free play that never has a situation stops hurrying towards one", async 
   const { hurry } = caption.narrator;
   animate(30_000);
   assert.ok(playback.playing && caption.narrator.hurry < hurry);
+});
+
+test("in free play, the opening's note is gone after its step", async () => {
+  const { playback, caption } = await opened("paxos/play", 2);
+  assert.match(caption.read().text, /wants “tea” to be chosen/);
+  playback.step(1);
+  assert.equal(caption.read().heading, "");
+});
+
+test("a violation's headline says what went wrong, and the step stands below it", async () => {
+  const { run, caption } = await opened("written/two-leaders", 0);
+  while (run.frame.last.violated.length === 0) run.page.playback.step(1);
+  const { text, aside, mood } = sentenceCaption(run, run.page, run.frame.cursor.index);
+  assert.deepEqual([text, mood], ["n1 and n2 have both won term 1.", "bad"]);
+  assert.equal(aside, sentenceAt(run, run.frame.cursor.index));
+  assert.doesNotMatch(caption.read().text, /Invariant|This fails/);
 });

@@ -67,7 +67,7 @@ fn a_callout_outlasts_heartbeats_but_not_a_crash() {
     assert_eq!(shipped("raft/who-leads", END).callouts.len(), 2);
     let notes = "step 1\nnote A. @n1: It asks.\nstep 6\nnote B. @n1: It asks.";
     let text = format!("protocol raft\nclients 0\nseed 34\nwithout pre-vote\n{notes}");
-    let repeated = super::figure_at(&mut Session::from_text(&text).unwrap(), 6);
+    let repeated = seek(&mut Session::from_text(&text).unwrap(), 6);
     assert_eq!(repeated.callouts.len(), 2, "the next note repeats it");
     for nodes in [3, 11, 30] {
         let run = format!("raft\nnodes {nodes}\npace manual\nnote All wait. @n1: This one too.");
