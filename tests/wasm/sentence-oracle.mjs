@@ -138,7 +138,7 @@ export const CLAIMS = {
   "{0}’s {1} to {2} is lost": isDropped,
   "{0}’s {1} to {2} is dropped": isDropped,
   "{0}’s {1} to {2} is duplicated": (step, from, label, to) => step.sent[0].from === from && sends(step, label, to),
-  "{0}’s {1} timer fires": ({ line }, node, timer) => line === `timeout ${node} ${timer}`,
+  "{0}’s {1} timer fires": ({ line }, node, timer) => line.replaceAll("_", " ") === `timeout ${node} ${timer}`,
   "{0} crashes": ({ line }, node) => line === `crash ${node}`,
   "{0} ({1}) crashes": ({ line, old }, node, role) => line === `crash ${node}` && old.role === role,
   "{0} restarts": ({ line }, node) => line === `restart ${node}`,

@@ -136,10 +136,18 @@ test("a job that has steps still waits for the conditions of its other blocks", 
 });
 
 test("a remedy says if it needs its repairs at once, and is not the only one beside a Byzantine node", () => {
-  assert.match(
-    headlines("ring-election", "crash n1 n4", "partition n1 n2")[1],
-    /One way out: .* restart, all while the run is paused\.$/,
-  );
+  // n1 and n2 greet each other only at their start.
+  const source = `memory(heard=False)
+def on_start():
+    if me < 2:
+        send(1 - me, Hello())
+def on_Hello(sender):
+    my.heard = True
+def eventually_greeted(everyone):
+    return everyone[0].heard and everyone[1].heard
+`;
+  const greeting = continued(`protocol written\nnodes 3\ncrash n1 n2\nrun 100\nprogram\n${source}`);
+  assert.match(situationOf(greeting, true).text, /One way out: n1 and n2 restart, all while the run is paused\.$/);
   const [, text] = headlines("reliable-broadcast", "move confirm", "move attack", "crash n4");
   assert.match(text, /n3 still waits\. One way out: n4 restarts\.$/);
 });
