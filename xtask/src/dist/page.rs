@@ -119,6 +119,7 @@ impl Page<'_> {
         let replacements = [
             ("<html lang=\"", "\">", format!("<html lang=\"{}", self.language.tag)),
             ("<title>", "<meta name=\"color-scheme\"", head.join("\n  ") + "\n  "),
+            (POSTER_TITLE, "</p>", POSTER_TITLE.to_owned()),
             ("<div class=\"poster-words\">", "<div class=\"poster-bar\">", EMPTY_POSTER.to_owned()),
         ];
         replacements.into_iter().try_fold(main.to_owned(), |mut page, (from, until, text)| {
@@ -164,9 +165,9 @@ fn property(name: &str, value: &str) -> String {
     format!(r#"<meta property="og:{name}" content="{value}">"#)
 }
 
+const POSTER_TITLE: &str = r#"<p class="poster-title">"#;
 /// The markup that replaces the poster of the front page's run; www/first.js fills it.
 const EMPTY_POSTER: &str = r#"<div class="poster-words">
-        <p class="poster-title"></p>
         <div class="poster-caption"><p class="sentence-words"></p></div>
       </div>
       <div class="poster-picture"></div>
@@ -216,6 +217,17 @@ mod tests {
         assert!(!english.contains("og:image") && !english.contains("canonical"));
         assert_eq!(english.matches("<title>").count(), 1);
         assert!(MAIN.contains("role=\"img\"") && !english.contains("role=\"img\""));
+    }
+
+    #[test]
+    fn a_page_has_the_elements_of_the_front_page_s_poster_but_not_its_words() {
+        let html = page(Kind::Scenario, &json!({ "id": "a" }), 0).html(MAIN, None, false).unwrap();
+        let classes = |html: &'_ str| -> Vec<String> {
+            let rests = html.split(r#"class="poster-"#).skip(1);
+            rests.map(|rest| rest.split('"').next().unwrap().to_owned()).collect()
+        };
+        assert_eq!(classes(&html), classes(MAIN));
+        assert!(html.contains(&format!("{POSTER_TITLE}</p>")));
     }
 
     #[test]
