@@ -56,7 +56,7 @@ test("a scenario's page and a lesson's has its title and leads to it; a frame wo
   await page.goto(`${address}embed/?scenario=${run}`);
   await page.waitForFunction(() => document.querySelector("consensus-playground")?.state);
   const open = await page.locator("consensus-playground a").getAttribute("href");
-  assert.equal(open, `${address}?scenario=${run}`);
+  assert.equal(open, `${address}?scenario=${run}&from=embed`);
   await page.locator("consensus-playground").evaluate((element) => element.setAttribute("speed", "fast"));
   assert.equal(await page.locator("a.manual").getAttribute("href"), `${address}manual/embedding.html`);
   assert.deepEqual(missing, []);

@@ -13,7 +13,7 @@ const columns = (page) =>
   page.$$eval("[data-endpoint]", (all) => new Set(all.slice(0, 5).map((one) => one.getBoundingClientRect().x)).size);
 
 test("the landing run explains a crash of its leader, and leads on to the lesson", async () => {
-  const { page, calm } = await open(browser, server.address, "", { ...LAPTOP, landing: true, clock: true });
+  const { page, calm } = await open(browser, server.address, "", { ...LAPTOP, landing: true });
   await page.evaluate(() => probe.seek(20));
   await fromNodeMenu(page, 0, "More");
   await page.locator("#panel-inspector").waitFor();
@@ -29,7 +29,6 @@ test("the landing run explains a crash of its leader, and leads on to the lesson
     probe.seek(probe.core.cursor().index, probe.core.cursor().branch);
   });
   await offer.waitFor();
-  await page.clock.fastForward(60_000);
   await page.evaluate(() => probe.toast("Of the former run."));
   await offer.click();
   await page.waitForFunction(() => location.search.includes("lesson=election"));

@@ -73,11 +73,8 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
 }
 
 test("the caption's chip opens Rules on its rule", async () => {
-  const { page, calm } = await open(browser, server.address, "?scenario=raft/figure-8&at=16", STILL);
-  await page
-    .locator("#sentence")
-    .getByRole("button", { name: /commit.only.own.term/ })
-    .click();
+  const { page, calm } = await open(browser, server.address, "?scenario=raft/figure-8-without-the-rule&at=15", STILL);
+  await page.locator("#sentence button.caption-rule").click();
   const panel = page.locator("#panel-rules");
   await assertInView(panel.locator('[data-key="rule-commit-only-own-term"]:focus .rule-without'), panel);
   calm();
