@@ -165,7 +165,7 @@ impl Formula {
                 nodes
             ),
             (false, down) => phrase!(
-                "Quorums this small would go on with f = {0} of {1} down, so on both sides of a partition.",
+                "A quorum remains with f = {0} of {1} down, so both sides of a partition may have one.",
                 down,
                 nodes
             ),

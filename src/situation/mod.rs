@@ -104,7 +104,8 @@ async fn assess(lab: &Lab, world: World, play: &Play) -> Result<Option<Situation
         has_changed |= later.is_some();
         world = later.unwrap_or(world);
     }
-    // An author's “no node can enter” is about new attempts, but would stand beside one that still succeeds.
+    // An author's words for a failure, such as “no node can enter”, are about new attempts. An earlier
+    // attempt may still succeed, so these words are not shown before the nodes have stopped changing.
     let awaits_calm =
         verdicts.iter().any(|it| !it.works && matches!(it.claim, Claim::Declared(..)));
     let holds_earlier = steady.first.step() == world.step()

@@ -163,3 +163,22 @@ test("choosing an isolation level earns the tick that it leads to", async (conte
   await button(page, /PostgreSQL.*repeatable read/i).click();
   await page.getByText(/Goal reached: leave no doctor on call/).waitFor({ state: "attached" });
 });
+
+for (const [id, steps] of [
+  ["multi_paxos/play", 9],
+  ["written/lease-play", 40],
+])
+  test(`the link of ${id} has the headline of the run that was shared`, async (context) => {
+    const page = await start(context, `?lang=en&scenario=${id}`, STILL);
+    await button(page, /^Crash/)
+      .first()
+      .click();
+    await page.evaluate((count) => {
+      for (let step = 0; step < count; step++) probe.core.forward();
+      probe.seek(probe.core.cursor().index, probe.core.cursor().branch);
+    }, steps);
+    await idle(page);
+    const link = await page.evaluate(() => probe.link());
+    const shared = await start(context, `?lang=en${link.replace(/^#?/, "#")}`, STILL);
+    assert.equal(await headline(shared), await headline(page));
+  });

@@ -321,6 +321,7 @@ export default {
 
   "design.actions": "Possible actions",
   "design.take": "Take an action:",
+  "design.onlyMoves": "There are no further actions now.",
   "design.none": "No action is possible now.",
   "design.output": "Ghost variables and output",
   "design.chosen": "chosen:",

@@ -320,6 +320,7 @@ export default {
 
   "design.actions": "可执行的动作",
   "design.take": "执行动作：",
+  "design.onlyMoves": "现在没有其他动作。",
   "design.none": "现在没有可执行的动作。",
   "design.output": "历史变量与输出",
   "design.chosen": "选择结果：",

@@ -15,7 +15,7 @@ export default {
   "play.state.earlier": "此前的运行",
   "play.ticked": "已完成：",
   "play.reached": "目标达成：{titles}（{count}）。",
-  "play.needsRuleOff": "{title}（需关闭规则）",
+  "play.needsRuleOff": "{title}（可关闭规则）",
   "play.again": "重新开始",
   "play.tooLate": "这一步来得太晚，没能{title}。",
   "play.momentPassed": "这条提示的时机已过。在运行开始时照做才有效。",

@@ -15,6 +15,7 @@ import { authorText } from "./notes.js";
  * @property {import("../drawing/changes.js").Change[]} [changes] the cells that `marked` names
  * @property {{label: string, text: string}} [answer] to a note's question, behind a button with this label
  * @property {string} [pattern] equal for significant steps that repeat each other, such as the votes of an election
+ * @property {boolean} [isWait] only time passes in the step
  * @property {"bad" | "ok"} [mood]
  */
 

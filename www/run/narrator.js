@@ -319,8 +319,10 @@ export class Narrator {
     // An author's note keeps its place, unless it only describes the move that has broken the system.
     if (failure) return hasActed || !next || !authorText(run, this.page);
     if (!isSettled) return false;
-    if (!next) return playback.isQuiet || (undo.last !== null && nodes.some(({ status }) => status !== "up"));
-    return !pattern && !hasActed && !authorText(run, this.page);
+    const isNoted = Boolean(authorText(run, this.page));
+    if (next) return !pattern && !hasActed && !isNoted;
+    // A link has the user's actions, but none to take back.
+    return playback.isQuiet || ((undo.last !== null || !isNoted) && nodes.some(({ status }) => status !== "up"));
   }
 
   /** @param {number} index @returns {CaptionContent} */
@@ -332,7 +334,7 @@ export class Narrator {
     if (index === 0) return { text: run.frame.remark || this.#invitation() };
     const step = this.#sentence(index);
     // With other settings, free play opens without its note, and often at a mere wait.
-    if (this.#hasMoves && index === run.about.openAt && !step.pattern && !step.mood && this.#invitation())
+    if (this.#hasMoves && index === run.about.openAt && step.isWait && !step.mood && this.#invitation())
       return { text: this.#invitation() };
     const summary = page.undo.last || run.editor ? "" : page.words(run.about.about);
     // In free play, the opening's note is soon out of date.

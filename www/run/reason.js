@@ -19,3 +19,11 @@ export function reasonOf(app, violated) {
   const [why, state] = violated?.state ?? [violated?.why ?? "", ""];
   return app.withNames({ why, state });
 }
+
+/**
+ * What went wrong, as a headline. The source code's account says most, and a note more than the reason.
+ * @param {Parameters<typeof accountOf>[0]} app
+ * @param {Parameters<typeof accountOf>[1]} violated
+ * @param {string} [note]
+ */
+export const headlineOf = (app, violated, note = "") => accountOf(app, violated) || note || reasonOf(app, violated).why;

@@ -3,7 +3,8 @@
 import { plain } from "../core/names.js";
 
 /**
- * An id of two words without quotation marks, such as pre-vote, may be an ordinary term. It stays unless it is in `cited`.
+ * Replaces the ids of rules in a text by their names. An unquoted id of two words, such as pre-vote, may be an ordinary
+ * term, so it is replaced only if it is in `cited`.
  * @param {string} text
  * @param {Pick<import("../core/types.js").Descriptor, "rules" | "names">} descriptor
  * @param {string[]} [cited] the ids of rules that the text is known to be about

@@ -4,7 +4,7 @@ import { withNames } from "../core/node-names.js";
 import { addWords } from "../i18n/i18n.js";
 import english from "../locale/en.caption.js";
 import { authorText } from "./notes.js";
-import { accountOf, reasonOf } from "./reason.js";
+import { headlineOf } from "./reason.js";
 import { withRuleNames } from "./rule-names.js";
 
 /**
@@ -54,13 +54,14 @@ export function sentenceCaption({ playground, descriptor, frame }, texts, index)
     text: named(sentence.text),
     marked: named(sentence.marked),
     pattern: sentence.isSignificant ? patternOf(sentence.text) : undefined,
+    isWait: sentence.isWait,
     changes: sentence.changes.map((change) => ({ id: change.id, old: named(change.old), new: named(change.new) })),
   };
   if (!sentence.violation) return { ...step, rule: rule && citation(rule, descriptor, texts) };
   const violated = frame.checks.find((check) => check.violated?.index === index)?.violated;
-  /** @type {Parameters<typeof accountOf>[0]} */
+  /** @type {Parameters<typeof headlineOf>[0]} */
   const page = { t: (key, values) => texts.t(key, values), withNames: (view) => withNames(playground, view) };
-  const text = accountOf(page, violated) || reasonOf(page, violated).why || named(sentence.violation);
+  const text = headlineOf(page, violated) || named(sentence.violation);
   return { ...step, text, marked: "", aside: step.text, mood: "bad" };
 }
 

@@ -21,7 +21,8 @@ function answerButton({ label, text }) {
 }
 
 /**
- * The one thing that explains the headline. A rule that is off matters most, and a rule that has worked least.
+ * The explanation below the headline. There is room for one: a rule that is off, else the heading, else a rule that
+ * has applied.
  * @param {CaptionContent} content @param {Panels} [panels]
  */
 function explanation({ heading, rule }, panels) {

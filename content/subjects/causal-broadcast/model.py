@@ -28,7 +28,7 @@ def on_Line(sender, clock):
             if is_deliverable(line) or not rule("causes-first"):
                 my.delay_queue.remove(line)
                 my.chat.append(line)
-                my.clock[line[0]] = line[1][line[0]]
+                my.clock[line[0]] += 1
                 break
 
 def is_deliverable(line):
@@ -109,9 +109,9 @@ def delivery(message):
     line = (message["sender"], message["clock"])
     if line in my.chat + my.delay_queue:
         return None
-    if is_deliverable(line):
-        return (names([line]), "delivers", "", colour_of(line[0]))
-    return None if rule("causes-first") else (names([line]), "out of order", "bad")
+    if not rule("causes-first") and (my.delay_queue or not is_deliverable(line)):
+        return (names(my.delay_queue + [line]), "out of order", "bad")
+    return (names([line]), "delivers", "", colour_of(line[0])) if is_deliverable(line) else None
 
 def release(message):
     """The held lines that the message frees, in the order of their delivery."""
@@ -147,10 +147,10 @@ def sentence(event, before):
         return None if count else {"ignores": "it already has this line"}
     if line in my.delay_queue:
         return ("holds line {} back until {} is delivered", names([line]), first_missing(line, my.chat))
-    if missing := first_missing(line, my.chat):
-        return ("delivers line {} although {} is missing", names([line]), missing)
     if count > 1:
         return ("delivers the lines {}, in this order", names(my.chat[-count:]).split(" "))
+    if missing := first_missing(line, my.chat):
+        return ("delivers line {} although {} is missing", names([line]), missing)
     return ("delivers line {}, as it has all that the writer had read", names([line]))
 
 def first_missing(line, chat):

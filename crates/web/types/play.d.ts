@@ -2,6 +2,10 @@
 
 export type GoalView = { id: string, title: Words, hint: Words, rulesOff: Array<string>,
 /**
+ * False if the solution needs no rule off, or if the user has reached the goal without that.
+ */
+needsRuleOff: boolean,
+/**
  * The ids of the moves that the challenge's solution uses.
  */
 moves: Array<string>,

@@ -55,6 +55,10 @@ changes: Array<CellChange>,
  */
 isSignificant: boolean,
 /**
+ * True if only time passes in this step.
+ */
+isWait: boolean,
+/**
  * The reason why an invariant became false in this step.
  */
 violation: string | null,

@@ -11,8 +11,8 @@ mod tests;
 
 use super::Words;
 use super::condition::{Assignment, Evaluator};
-use super::goal::Stop;
 pub use super::goal::Tracker;
+use super::goal::{Stop, switches_rule};
 use super::parse::at_line;
 use crate::scenario::run::Unfolding;
 use crate::scenario::{Scenario, TextError, text};
@@ -73,6 +73,17 @@ impl Block {
             _ => None,
         };
         self.steps.iter().filter_map(|(_, step)| rule(step)).collect()
+    }
+
+    /// True if the challenge's solution switches a rule off, unless the goal was reached with that rule on
+    /// from the start of the run.
+    pub fn needs_rule_off(&self, timeline: &Timeline, reached_at: Option<u64>) -> bool {
+        let (descriptor, at_start) =
+            (timeline.world().descriptor(), timeline.scenario().config.rules);
+        self.rules_off().iter().any(|id| {
+            descriptor.rule(id).is_some_and(|rule| !at_start.contains(rule))
+                || reached_at.is_none_or(|at| switches_rule(timeline, 0..at))
+        })
     }
 
     pub fn error(&self, message: impl Say) -> TextError {

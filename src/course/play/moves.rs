@@ -62,6 +62,12 @@ impl Driver for Trial {
     }
 
     fn apply(&mut self, action: &Action) -> Result<(), Refusal> {
+        // The figure and the situation treat such a message as gone, and a button must not contradict them.
+        if let ActionKind::Deliver(id) = action.kind
+            && self.world.message(id).is_some_and(|message| message.lost)
+        {
+            return Err(Refusal::NoSuchMessage);
+        }
         self.world.apply(action)?;
         self.actions.push(action.kind.clone());
         self.world.last().refused.as_ref().map_or(Ok(()), |_| Err(Refusal::NothingToDo))

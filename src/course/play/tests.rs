@@ -11,8 +11,13 @@ use stdx::stable_hash::hash_of;
 const FAULTS: u64 = 12;
 
 /// No crash is unrelated to these goals: they count nodes, or are about the data on every disk.
-const ABOUT_ALL_NODES: [(&str, &str); 3] =
-    [("gossip/play", "delete"), ("written/or-set-play", "remove"), ("written/vr-play", "amnesia")];
+const ABOUT_ALL_NODES: [(&str, &str); 5] = [
+    ("gossip/play", "delete"),
+    ("written/generals-play", "attack"),
+    ("written/or-set-play", "remove"),
+    ("written/reliable-broadcast-play", "deliver"),
+    ("written/vr-play", "amnesia"),
+];
 
 /// A stored solution, and the state in which it meets its goal.
 struct Solved<'a> {
@@ -138,8 +143,18 @@ fn unrelated_faults_leave_every_shipped_goal_reachable() {
 #[test]
 fn a_goal_that_a_crashed_node_keeps_open_is_found() {
     let source = presets::find("written/generals-play").unwrap().text;
-    assert_eq!(missed_ticks("generals", source).0, [""; 0]);
-    let unfair = source
-        .replace("every $m role lieutenant => $m plan attack", "not compare $m plan != attack");
-    assert!(!missed_ticks("generals", &unfair).0.is_empty());
+    assert_eq!(missed_ticks("written/generals-play", source).0, [""; 0]);
+    assert!(!missed_ticks("not about all nodes", source).0.is_empty());
+}
+
+#[test]
+fn a_goal_about_all_lieutenants_waits_for_a_crashed_one() {
+    let source = presets::find("written/generals-play").unwrap().text;
+    let play = Play::read(&text::parse(source).unwrap()).unwrap();
+    let attack = &play.challenges[0];
+    let run =
+        Solved::follow(&play, attack, &mut |run| drop(run.act_now(ActionKind::Crash(NodeId(1)))));
+    let reached = |goal: Tracker| goal.finish(&run, &|| None).unwrap().is_some();
+    assert!(reached(Tracker::new(run.scenario(), "n3 plan attack\nn4 plan attack", 0).unwrap()));
+    assert!(!reached(attack.tracker(run.scenario()).unwrap()));
 }

@@ -190,8 +190,10 @@ fn fields_view(program: &Program, state: &Graph) -> NodeView {
     let number =
         |place: usize| state.roots[place + 1].number().and_then(|it| u64::try_from(it).ok());
     let badge = |place: usize| {
-        let text = Phrase::field(&program.fields[place].name, &shown_value(program, state, place));
-        (place < there && text.as_str().chars().count() <= BADGE_CHARS_MAX).then_some(text)
+        let value = shown_value(program, state, place);
+        let text = Phrase::field(&program.fields[place].name, &value);
+        let fits = text.as_str().chars().count() <= BADGE_CHARS_MAX;
+        (place < there && fits && !EMPTY.contains(&&*value)).then_some(text)
     };
     let items = first("", DATA).and_then(|place| program.items(state, place + 1));
     let data =

@@ -2,7 +2,7 @@
 // have prevented it.
 
 import { isMoreThere } from "../../core/engine.js";
-import { accountOf, reasonOf } from "../../run/reason.js";
+import { headlineOf, reasonOf } from "../../run/reason.js";
 import { rulesOff } from "../../run/rules-off.js";
 
 /** @typedef {import("../../run/app.js").App} App */
@@ -53,16 +53,15 @@ export function lastViolation(app) {
   );
   const formulas =
     rule || !isMoreThere() ? [] : playground.formulas().filter((/** @type {Formula} */ { holds }) => !holds);
-  return { id, invariant, headline: headlineOf(app, violated), rule, prevention, formulas };
+  return { id, invariant, headline: headlineOf(app, violated, noteOn(app, violated)), rule, prevention, formulas };
 }
 
-/** Says what happened. @param {App} app @param {Invariant["violated"]} violated */
-function headlineOf(app, violated) {
-  const account = accountOf(app, violated);
-  if (account) return account;
-  const { why, state } = reasonOf(app, violated);
+/**
+ * The author's note at this step, if it says more than the reason: a list of variables, or the reason of a module.
+ * @param {App} app @param {Invariant["violated"]} violated
+ */
+function noteOn(app, violated) {
   const { note, cursor } = app.run.frame;
-  // The author's note says more than a list of variables, or than the reason of a module.
-  const isNoted = (state || runsModule(app)) && note?.index === cursor.index && !app.run.isModified;
-  return (isNoted && app.words(note)) || why;
+  const isTerse = reasonOf(app, violated).state || runsModule(app);
+  return isTerse && note?.index === cursor.index && !app.run.isModified ? app.words(note) : "";
 }

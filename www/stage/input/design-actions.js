@@ -16,7 +16,8 @@ export function showActions(controls, row, design) {
   const groups = app.run.frame.nodes.map((_, node) => nodeGroup(controls, design, node));
   row.ariaLabel = app.t("design.actions");
   const kind = groups.some(Boolean) ? "take" : "none";
-  fill(row, h("span", { class: `design-${kind}` }, app.t(`design.${kind}`)), groups);
+  const words = kind === "none" && app.run.playground.hasPlay() ? "onlyMoves" : kind;
+  fill(row, h("span", { class: `design-${kind}` }, app.t(`design.${words}`)), groups);
   if (row.offsetHeight > 0) row.style.minHeight = `${row.offsetHeight}px`;
   if (hadPointer) stage.setFocus({ hover: null });
   if (!hadFocus) return;

@@ -80,9 +80,10 @@ export class Again {
   /** True if the goal's solution would have worked at the opening, but not when the user began. @param {string} id */
   isLate(id) {
     const { playground, frame } = this.app.run;
-    const index = this.#attempts.get(id) ?? Math.min(this.#firstActionAt, frame.cursor.index);
+    // After an earlier action, the obstacle may be that action's effect, and not the time.
+    if ((this.#attempts.get(id) ?? 0) > this.#firstActionAt) return false;
     try {
-      return playground.isLate(id, index);
+      return playground.isLate(id, Math.min(this.#firstActionAt, frame.cursor.index));
     } catch (error) {
       // The caption fetches this code. A hint is useful without it.
       if (Object(error).kind !== "part") this.app.reportError(error);
@@ -128,8 +129,7 @@ export class Again {
     const since = Math.min(...tried.map(({ id }) => this.#attempts.get(id) ?? 0));
     for (const { id } of tried) this.#unjudged.delete(id);
     if (goals.some(({ reachedAt }) => reachedAt !== null && reachedAt > since)) return;
-    // After an earlier action, the obstacle may be that action's effect, and not the time.
-    const late = tried.find(({ id }) => this.#attempts.get(id) === this.#firstActionAt && this.isLate(id));
+    const late = tried.find(({ id }) => this.isLate(id));
     if (!late) return;
     const [{ playground }, { last }] = [app.run, app.undo];
     const isOutdated = () =>

@@ -70,9 +70,8 @@ export class GoalCard {
    * protocol is unsafe. A goal that the user has reached with all rules on has no such remark.
    * @param {Goal} goal
    */
-  #wording({ title, rulesOff, reachedAt }) {
+  #wording({ title, needsRuleOff }) {
     const { app } = this;
-    const needsRuleOff = rulesOff.length > 0 && (reachedAt === null || Boolean(app.run.frame.notableRulesOff));
     return needsRuleOff ? app.t("play.needsRuleOff", { title: app.words(title) }) : app.words(title);
   }
 

@@ -48,6 +48,8 @@ pub(crate) struct GoalView {
     pub title: Words,
     pub hint: Words,
     pub rules_off: Vec<String>,
+    /// False if the solution needs no rule off, or if the user has reached the goal without that.
+    pub needs_rule_off: bool,
     /// The ids of the moves that the challenge's solution uses.
     pub moves: Vec<String>,
     /// The step at which the goal was reached; `None` if it was not reached up to the current step.
@@ -58,7 +60,7 @@ pub(crate) struct GoalView {
 pub(super) struct PlayState {
     pub play: Rc<Play>,
     trackers: Vec<Option<Tracker>>,
-    /// The step at which the origin opens, once it has been asked for. Finding it replays the origin.
+    /// The step at which the run opened before the user changed it. It is cached, because it takes a replay.
     opening: Option<u64>,
     /// The `Watch` of `situation.rs`. The type is erased, so that moves and goals can load without that code.
     pub watch: Option<Box<dyn Any>>,
@@ -94,13 +96,15 @@ impl Session {
                 is_pending |= !tracker
                     .advance(timeline, TRACKING_WORK)
                     .map_err(|why| challenge.error(why))?;
+                let reached_at = tracker.reached_at(timeline);
                 goals.push(GoalView {
                     id: challenge.id.clone(),
                     title: challenge.title.clone(),
                     hint: challenge.hint.clone(),
                     rules_off: challenge.rules_off(),
+                    needs_rule_off: challenge.needs_rule_off(timeline, reached_at),
                     moves: challenge.moves_used(),
-                    reached_at: tracker.reached_at(timeline),
+                    reached_at,
                 });
             }
             let moves = play.move_ids().into_iter().filter_map(|id| {

@@ -32,6 +32,8 @@ pub(crate) struct StepSentence {
     pub changes: Vec<CellChange>,
     /// False for routine steps, such as heartbeats and waits.
     pub is_significant: bool,
+    /// True if only time passes in this step.
+    pub is_wait: bool,
     /// The reason why an invariant became false in this step.
     pub violation: Option<Phrase>,
 }
@@ -67,6 +69,7 @@ impl Session {
         let worded = self.worded(transition);
         let rules = self.cited_rules(transition, action, worded.named_rules());
         let (sentence, is_significant) = (worded.sentence(), worded.is_significant());
+        let is_wait = matches!(action.kind, ActionKind::Wait);
         let changes =
             (index == cursor.index).then(|| self.cell_changes(before, sentence.marked.as_ref()));
         Some(StepSentence {
@@ -76,6 +79,7 @@ impl Session {
             rules,
             changes: changes.flatten().unwrap_or_default(),
             is_significant,
+            is_wait,
             violation: after
                 .violations()
                 .iter()

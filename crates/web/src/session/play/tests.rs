@@ -78,6 +78,26 @@ fn moves_follow_the_state() {
 }
 
 #[test]
+fn a_move_does_not_deliver_a_lost_message() {
+    let play = consensus_playground::scenario::presets::find("written/wal-play").unwrap().text;
+    let session = &mut at_end(play);
+    assert_eq!(button(session, 2), ("Finish one write".into(), true));
+    session.timeline.act_now(ActionKind::Crash(NodeId(2))).unwrap();
+    session.timeline.act_now(ActionKind::Restart(NodeId(2))).unwrap();
+    assert_eq!(button(session, 2), ("Finish one write".into(), false));
+}
+
+#[test]
+fn a_reached_goal_needs_a_rule_off_only_if_one_was_switched_before() {
+    let text =
+        "protocol raft\nchallenge c\n title c\n goal n1 crashed\n solution\n  rule pre-vote off\n";
+    let needs = |steps: &str| view(&mut at_end(&format!("{text}{steps}"))).goals[0].needs_rule_off;
+    assert!(needs(""));
+    assert!(needs("run 1\nrule pre-vote off\ncrash n1\nrule pre-vote on\n"));
+    assert!(!needs("crash n1\nrule pre-vote off\n"));
+}
+
+#[test]
 fn a_move_with_an_impossible_step_changes_nothing() {
     let mut session = at_end("protocol raft\nmove m\n  title M\n  crash n1\n  restart n2\n");
     let error = session.make_move("m").unwrap_err();
