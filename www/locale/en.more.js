@@ -34,7 +34,6 @@ export default {
   "settings.more": "one more",
   "settings.cluster": "Cluster",
   "settings.nodes": "nodes",
-  "settings.nodes.text": "{low} to {high} with this protocol.",
   "settings.clients": "clients",
   "settings.clients.text": "They send requests to the cluster.",
   "settings.seed": "seed",
@@ -56,7 +55,7 @@ export default {
   "settings.rest-low": "shortest rest",
   "settings.rest-high": "longest rest",
 
-  "formulas.heading": "Safety conditions",
+  "formulas.heading": "Formulas",
   "formulas.ruleOff": "A rule is off, so they guarantee nothing.",
   "formulas.holds": "holds",
   "formulas.fails": "does not hold",

@@ -57,7 +57,7 @@ export default {
   "bar.atRandom": "随机",
   "bar.ms": "{ms} 毫秒",
   "bar.action": "第 {index} 步",
-  "bar.actionOf": "第 {index}/{length} 步",
+  "bar.actionOf": "{index}/{length} 步",
   "bar.next": " · 接下来：",
   "bar.cut": "切断…",
 

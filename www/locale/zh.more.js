@@ -35,7 +35,6 @@ export default {
   "settings.more": "加一",
   "settings.cluster": "集群",
   "settings.nodes": "节点数",
-  "settings.nodes.text": "此协议可用 {low} 到 {high} 个节点。",
   "settings.clients": "客户端数",
   "settings.clients.text": "向集群发出请求的一方。",
   "settings.seed": "种子",
@@ -57,7 +56,7 @@ export default {
   "settings.rest-low": "最短间歇",
   "settings.rest-high": "最长间歇",
 
-  "formulas.heading": "安全性依据",
+  "formulas.heading": "公式",
   "formulas.ruleOff": "有规则已关闭，这些条件不再构成保证。",
   "formulas.holds": "成立",
   "formulas.fails": "不成立",

@@ -75,6 +75,10 @@ export const options = (choices, selected) =>
  */
 export const verbatim = (values) => values.map((value) => ({ value, words: value }));
 
+/** The values of a protocol's setting, with spaces for the hyphens between words. @param {string[]} values @returns {Choice[]} */
+export const settingChoices = (values) =>
+  values.map((value) => ({ value, words: value.replace(/([a-z])-(?=[a-z])/g, "$1 ") }));
+
 /** @param {Content[]} items @param {Content} separator */
 export const joined = (items, separator) => items.map((item, index) => [index > 0 ? separator : "", item]);
 

@@ -1,6 +1,6 @@
 // The fields of a run's setup: numbers with buttons for one more and one less, choices, text and switches.
 
-import { button, options, unlessTyping, verbatim, withValue } from "../../ui/components.js";
+import { button, options, settingChoices, unlessTyping, withValue } from "../../ui/components.js";
 import { html, live } from "../../ui/html.js";
 import { plain } from "../../core/names.js";
 
@@ -97,7 +97,7 @@ export function switchField(field) {
 export function protocolField(words, descriptor, { id, text, range }, state) {
   const field = { ...state, label: plain(id, descriptor), text };
   return range.choice
-    ? choiceField(field, verbatim(range.choice))
+    ? choiceField(field, settingChoices(range.choice))
     : numberField(words, field, ...(range.number ?? [0, 0]));
 }
 

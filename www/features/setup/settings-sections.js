@@ -27,7 +27,7 @@ export function settingsSections(app, bind) {
     </div>`;
 }
 
-/** @param {App} app @param {"nodes" | "clients" | "seed" | "low" | "loss" | "duplicate" | "ordered"} name */
+/** @param {App} app @param {"clients" | "seed" | "low" | "loss" | "duplicate" | "ordered"} name */
 const labelled = (app, name) => ({ label: app.t(`settings.${name}`), text: app.t(`settings.${name}.text`) });
 
 /** @param {App} app */
@@ -67,11 +67,12 @@ function workloadFields(app, bind, { workload, restLow, restHigh }) {
 function clusterFields(app, bind) {
   const [low, high] = app.run.descriptor.nodes_range;
   const field = (/** @type {"nodes" | "clients" | "seed"} */ name) => ({
-    ...labelled(app, name),
+    // The source code of a subject may refuse numbers within the protocol's range, so the range is not stated.
+    ...(name === "nodes" ? { label: app.t("settings.nodes") } : labelled(app, name)),
     ...bind(`start-${name}`, name, app.run.about[name]),
   });
   return [
-    numberField(steps(app), { ...field("nodes"), text: app.t("settings.nodes.text", { low, high }) }, low, high),
+    numberField(steps(app), field("nodes"), low, high),
     numberField(steps(app), field("clients"), 0, null),
     seedField(field("seed"), app.t("settings.newSeed")),
   ];

@@ -63,6 +63,7 @@ class SettingsPanel {
       .join(" · ");
     this.#outcome = { id, problem, effect };
     this.#show();
+    if (problem) document.getElementById(id)?.closest(".setting")?.scrollIntoView({ block: "nearest" });
   }
 
   /** @param {number} index */

@@ -5,7 +5,7 @@ import { noteRounding } from "../../../core/rounding.js";
 import { sourceOf, termTable } from "../../../core/search-terms.js";
 import { addModuleFile } from "../../../core/user-modules.js";
 import { sharedNames } from "../../../drawing/layouts/bands/grid.js";
-import { button, buttons, details, fileButton, options, verbatim, withValue } from "../../../ui/components.js";
+import { button, buttons, details, fileButton, options, settingChoices, withValue } from "../../../ui/components.js";
 import { html, live, render } from "../../../ui/html.js";
 import { openPanel } from "../../../ui/popover.js";
 import { sentence } from "../page.js";
@@ -130,7 +130,7 @@ function settingFields(page, side, set) {
     const commit = (/** @type {string} */ entered) => set(`set ${id} ${entered}`);
     const control =
       "choice" in range
-        ? html`<select @change=${withValue(commit)}>${options(verbatim(range.choice), value)}</select>`
+        ? html`<select @change=${withValue(commit)}>${options(settingChoices(range.choice), value)}</select>`
         : numberInput(value, commit, range.number);
     return field(nameOf(page, side, id), control, said(page, side, text));
   });
