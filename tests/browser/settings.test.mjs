@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
-import { act, openScenario, pause, state } from "./internals.mjs";
+import { act, openScenario, openText, pause, state } from "./internals.mjs";
 import { browser, fromRunMenu, open, server, showPanel, useBrowser, works } from "./lib.mjs";
 
 useBrowser();
@@ -300,3 +300,18 @@ test("what follows from a formula is said in sentences", async () => {
   calm();
   await page.close();
 });
+
+for (const setup of [
+  "protocol raft\nnodes 5\nset members 3",
+  "protocol paxos\nnodes 5\nset acceptors 3",
+  "protocol quorum\nnodes 5\nset replicas 3",
+])
+  test(`quorums are drawn among the voters alone: ${setup.replaceAll("\n", ", ")}`, async () => {
+    const { page, calm } = await open(browser, server.address, "?protocol=abd");
+    await openText(page, setup);
+    const panel = await openSettings(page);
+    assert.match(await panel.locator(".quorums").first().innerText(), /#2 is in both/);
+    assert.doesNotMatch(await panel.innerText(), /No node is in both/);
+    calm();
+    await page.close();
+  });

@@ -96,7 +96,7 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
     let (most, stragglers) = rules::spread_rounds(nodes, fan_out);
     let rounds = most + stragglers;
     let mut formulas = vec![Formula {
-        text: "rounds ≈ log n to the base f + 1, plus (ln n) / f",
+        text: "rounds ≈ ⌈log n to the base f + 1⌉ + ⌈ln 2 · ⌈log₂ n⌉ / f⌉",
         filled: phrase!(
             "{0} + {1} = {2} for n = {3}, f = {4}",
             most,

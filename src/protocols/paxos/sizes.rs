@@ -97,12 +97,12 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
     let needed = intersecting_quorum(sizes.acceptors, q1, q2);
     let crashes = count.saturating_sub(needed.max(q2));
     let quorums =
-        || vec![Quorum { name: "phase 1", size: q1 }, Quorum { name: "phase 2", size: q2 }];
+        |q1| vec![Quorum { name: "phase 1", size: q1 }, Quorum { name: "phase 2", size: q2 }];
     vec![
         Formula {
             text: "|Q1| + |Q2| > n",
             filled: format!("{q1} + {q2} > {count}").into(),
-            voters: nodes,
+            voters: sizes.acceptors,
             holds: meets,
             meaning: if meets {
                 "Whoever proposes next hears from an acceptor that accepted what was chosen.".into()
@@ -113,12 +113,12 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
                     needed
                 )
             },
-            quorums: quorums(),
+            quorums: quorums(q1),
         },
         Formula {
             text: "n ≥ 2f + 1",
             filled: format!("{count} ≥ 2·{crashes} + 1").into(),
-            voters: nodes,
+            voters: sizes.acceptors,
             // The larger of two intersecting quorums is at least a majority, so n ≥ 2f + 1 always holds.
             holds: true,
             meaning: phrase!(
@@ -128,7 +128,7 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
                 needed,
                 q2
             ),
-            quorums: quorums(),
+            quorums: quorums(needed),
         },
     ]
 }

@@ -164,7 +164,7 @@ settings! {
     0 ELECTION_MIN_MS "election-timeout-min" 150 SettingRange::Number(1, 100_000),
         "Shortest election timeout, in milliseconds.";
     1 ELECTION_MAX_MS "election-timeout-max" 300 SettingRange::Number(1, 100_000),
-        "Longest election timeout, in milliseconds.";
+        "Longest election timeout, in milliseconds. A value below the shortest counts as the shortest.";
     2 HEARTBEAT_MS "heartbeat" 50 SettingRange::Number(1, 100_000),
         "Time between a leader's heartbeats, in milliseconds.";
     3 READS "reads" 0 SettingRange::Choice(&["log", "read-index", "lease"]),

@@ -17,7 +17,7 @@ export function formulaSection(app, formulas) {
   // The formulas follow from the settings alone.
   const caveat = frame.notableRulesOff ? app.t("formulas.ruleOff") : "";
   const rows = formulas.map(
-    ({ text, filled, holds, meaning, quorums }, index) => html`
+    ({ text, filled, holds, meaning, quorums, voters }, index) => html`
       <li class="formula ${holds ? "ok" : "bad"}">
         <p class="formula-text">
           <span class="soft">${text}</span>
@@ -26,7 +26,7 @@ export function formulaSection(app, formulas) {
             ${icon(holds ? "check" : "cross", 14)}${app.t(holds ? "formulas.holds" : "formulas.fails")}
           </span>
         </p>
-        ${quorums.length > 0 && picture(app, quorums, index)}
+        ${quorums.length > 0 && picture(app, { quorums, voters }, index)}
         ${quiet(sentence(withRuleNames(meaning, descriptor, ids), app.t("page.stop")))}
       </li>`,
   );
@@ -40,19 +40,20 @@ function sentence(words, end) {
 
 /**
  * @param {App} app
- * @param {import("../../core/types.js").Quorum[]} quorums
+ * @param {Pick<Formula, "quorums" | "voters">} formula
  * @param {number} index
  */
-function picture(app, quorums, index) {
-  const { nodes } = app.run.about;
-  const nameOf = (/** @type {number} */ node) => app.run.frame.nodes[node]?.name ?? "?";
-  const found = quorumSets(quorums, nodes);
+function picture(app, { quorums, voters }, index) {
+  const { nodes } = app.run.frame;
+  // A formula does not say which nodes vote, so they have names only if all do.
+  const nameOf = (/** @type {number} */ voter) => (voters === nodes.length ? nodes[voter].name : `#${voter + 1}`);
+  const found = quorumSets(quorums, voters);
   const words = sharedWords(app, found, nameOf);
   const label = [...found.sets.map(({ name, members }) => `${name}: ${namesOf(members, nameOf)}`), words].join(". ");
   // The figure is focusable, because focusing it marks the quorums on the stage. Its label describes what is drawn.
   return html`
     <figure class="quorums" tabindex="0" data-formula=${index} aria-label=${label}>
-      ${quorumPicture(found, nodes, nameOf)}
+      ${quorumPicture(found, voters, nameOf)}
       ${words && html`<figcaption class=${found.shared.length === 0 && "bad"}>${words}</figcaption>`}
     </figure>`;
 }

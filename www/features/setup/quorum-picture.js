@@ -1,4 +1,4 @@
-// A formula's quorums drawn on a row of all nodes: a bracket for each, and a hatched diamond for every
+// A formula's quorums drawn on a row of the nodes that vote: a bracket for each, and a hatched diamond for every
 // node that is in all of them. Pure: sets in, a picture out.
 
 import { runs } from "../../core/quorums.js";

@@ -68,8 +68,10 @@ class SettingsPanel {
 
   /** @param {number} index */
   #mark(index) {
-    this.#marked = this.#formulas[index]?.quorums.length ? index : -1;
-    const quorums = this.#marked < 0 ? null : quorumSets(this.#formulas[index].quorums, this.app.run.about.nodes);
+    const { nodes } = this.app.run.about;
+    // The stage can mark the quorums only if all of its nodes vote.
+    this.#marked = this.#formulas[index]?.voters === nodes ? index : -1;
+    const quorums = this.#marked < 0 ? null : quorumSets(this.#formulas[index].quorums, nodes);
     this.app.emit("overlay", quorums && ((context) => addQuorumRings(context, quorums)));
   }
 
