@@ -144,6 +144,34 @@ test("a move that comes too late says so, and offers the moment again", async (c
   assert.equal((await state(page)).index, (await state(page)).length);
 });
 
+test("a button that now makes another move is not called late", async (context) => {
+  const page = await start(context, "?lang=en&scenario=written/saga-play", STILL);
+  await button(page, "Delay the step").waitFor();
+  await stepForward(page);
+  await button(page, "Lose the answer").click();
+  for (let step = 0; step < 3; step++) await stepForward(page);
+  await page.locator("#sentence").getByText("aborts the order").waitFor();
+  await page.keyboard.press("e");
+  await page.getByText("No significant event is near.").waitFor();
+  await idle(page);
+  assert.equal(await page.getByText(/^That move came too late/).count(), 0);
+});
+
+test("a solution that is being shown offers no second try", async (context) => {
+  const page = await start(context, "?lang=en&scenario=two_phase_commit/play", STILL);
+  const openHints = () => page.locator(".goals-line").click();
+  const retries = () => page.locator(".pop-goals button", { hasText: "Back to that moment" });
+  await openHints();
+  await page.locator(".pop-goals summary").first().click();
+  await button(page, "Show me").click();
+  await button(page, "Back to my run").waitFor();
+  await page.evaluate(() => probe.seek(probe.core.cursor().length));
+  await idle(page);
+  await openHints();
+  await page.locator(".pop-goals summary").first().waitFor();
+  assert.equal(await retries().count(), 0);
+});
+
 test("the remarks on a late move and on a quiet run end with the next action", async (context) => {
   const page = await start(context, "?lang=en&scenario=two_phase_commit/play", { held: true });
   await playUntil(page, () => !probe.frame.next);

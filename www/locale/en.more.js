@@ -12,6 +12,7 @@ export default {
   "rules.isOff": "off",
   "rules.offAt": "off at {nodes}",
   "rules.keptAt": "Kept at: ",
+  "rules.details": "Details",
   "rules.protects": "protects {what}",
   "rules.rest": "Invariants and the other rules",
   "rules.others": "Rules for progress",

@@ -13,6 +13,7 @@ export default {
   "rules.isOff": "已关闭",
   "rules.offAt": "在 {nodes} 已关闭",
   "rules.keptAt": "遵守它的节点：",
+  "rules.details": "详情",
   "rules.protects": "保护：{what}",
   "rules.rest": "不变式与其他规则",
   "rules.others": "帮助它继续工作的规则",

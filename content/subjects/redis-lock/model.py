@@ -45,8 +45,9 @@ def on_Busy(sender, value):
         finish()
 
 def timeout_watchdog():
-    send(REDIS, Renew(value=my.value))
-    set_timer("watchdog", ttl // 3)
+    if rule("renew-while-working"):
+        send(REDIS, Renew(value=my.value))
+        set_timer("watchdog", ttl // 3)
 
 def timeout_work():
     stop_timer("watchdog")
@@ -300,6 +301,8 @@ def app_sentence(event, before, sent):
     kind = event["kind"]
     if kind == "action_lock" and sent:
         return {"says": ("{node} asks for the lock, with the unique value {}", me, my.value), "rule": None}
+    if kind == "timeout_watchdog" and not rule("renew-while-working"):
+        return {"says": ("The watchdog of {node} is off, and does not renew the key", me)}
     if kind == "timeout_watchdog":
         return {"says": ("The watchdog of {node} asks to renew the key", me)}
     if kind == "timeout_work":

@@ -69,8 +69,9 @@ function ruleDetails(app, rule, state) {
   const { id, source, protects } = rule;
   const { descriptor, frame } = app.run;
   const textOf = (/** @type {string} */ invariant) => descriptor.invariants.find((one) => one.id === invariant)?.text;
+  const protection = protects.length > 0 && app.t("rules.protects", { what: namesOf(app, protects) });
   return details(
-    [source, protects.length > 0 && html`<span> · ${app.t("rules.protects", { what: namesOf(app, protects) })}</span>`],
+    [source, protection].filter(Boolean).join(" · ") || app.t("rules.details"),
     html`
       ${state.on && consequence(app, rule)}
       ${frame.nodes.length <= NODES_MAX && nodeSwitches(app, id, state)}

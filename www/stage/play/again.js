@@ -39,8 +39,10 @@ export async function startAgain(app) {
 export class Again {
   #label = h("span");
   element = h("button", { type: "button", class: "play-again" }, icon("restart", 16), this.#label);
-  /** @type {Pick<PlayView, "goals">} */
-  #view = { goals: [] };
+  /** @type {Pick<PlayView, "goals" | "moves">} */
+  #view = { goals: [], moves: [] };
+  /** The moves on offer when the run opened. @type {PlayView["moves"]} */
+  #firstMoves = [];
   /** By goal, the step at which the user made the first move of its solution. @type {Map<string, number>} */
   #attempts = new Map();
   /** For each attempt that has not been judged, the moves that it still lacks. @type {Map<string, string[]>} */
@@ -52,7 +54,11 @@ export class Again {
     this.app = app;
     this.element.addEventListener("click", () => void this.start(true));
     app.on("act", ({ index }) => this.#noteAction(index));
-    app.on("open", ({ isSame }) => isSame || this.#forgetFrom(0));
+    app.on("open", ({ isSame }) => {
+      if (isSame) return;
+      this.#forgetFrom(0);
+      this.#firstMoves = [];
+    });
     app.on(
       "refresh",
       () => app.run.frame.cursor.index < this.#lastAttemptAt && this.#forgetFrom(app.run.frame.cursor.index),
@@ -67,6 +73,7 @@ export class Again {
   /** @param {PlayView} view @param {boolean} isHidden */
   update(view, isHidden) {
     this.#view = view;
+    if (this.#firstMoves.length === 0) this.#firstMoves = view.moves;
     this.element.hidden = isHidden || view.moves.length + view.goals.length === 0;
     this.element.title = this.element.ariaLabel = this.app.t("play.again");
     setText(this.#label, this.element.title);
@@ -96,8 +103,13 @@ export class Again {
     const { action } = this.app.undo.last ?? {};
     const isOff = (/** @type {string} */ id) => this.app.run.frame.rules.some((rule) => rule.id === id && !rule.on);
     this.#firstActionAt = Math.min(this.#firstActionAt, index);
+    const alternativeIn = (/** @type {PlayView["moves"]} */ moves) =>
+      moves.find(({ id }) => id === action?.move)?.alternative;
+    // A button that has changed its meaning since the opening makes another move, and not a late one.
+    const isSameMove = alternativeIn(this.#view.moves) === alternativeIn(this.#firstMoves);
     const begun = this.#view.goals.filter(
       ({ id, moves, rulesOff, reachedAt }) =>
+        isSameMove &&
         action?.move &&
         moves[0] === action.move &&
         reachedAt === null &&

@@ -21,6 +21,8 @@ export class GoalCard {
   #latest = "";
   /** The displayed data, as text. */
   #shown = "";
+  /** While a solution is shown, the open run is not the user's attempt. */
+  #isPreview = false;
 
   /** @param {import("../input/controls.js").StageControls} controls @param {import("./again.js").Again} again @param {(goal: Goal) => void} showSolution */
   constructor({ app, overlays }, again, showSolution) {
@@ -43,6 +45,7 @@ export class GoalCard {
   update(goals, shownId) {
     const { app } = this;
     this.#goals = goals;
+    this.#isPreview = shownId !== undefined;
     this.element.hidden = goals.length === 0;
     const count = app.t("stage.of", { count: goals.filter(isTicked).length, of: goals.length });
     const reached = goals.filter(({ isNew }) => isNew);
@@ -116,7 +119,7 @@ export class GoalCard {
         "div",
         { class: "goal-help" },
         h("p", null, withRuleNames(app.words(goal.hint), app.run.descriptor, goal.rulesOff)),
-        goal.reachedAt === null && this.again.isLate(goal.id) && this.#secondTry(),
+        !this.#isPreview && goal.reachedAt === null && this.again.isLate(goal.id) && this.#secondTry(),
         goal.rulesOff.map((id) => this.#ruleButton(id)),
         button,
       );

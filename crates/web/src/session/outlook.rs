@@ -30,7 +30,7 @@ impl FutureStep {
     /// and otherwise the election of a new leader. A violation is the outcome of any action.
     fn is_outcome(&self, requester: Option<ClientId>) -> bool {
         let FutureStep { before, after, .. } = self;
-        after.violations().len() > before.violations().len()
+        self.violates()
             || match requester {
                 Some(client) => after.client(client).is_some_and(|it| it.open.is_none()),
                 None => {
@@ -39,19 +39,23 @@ impl FutureStep {
             }
     }
 
+    fn violates(&self) -> bool {
+        self.after.violations().len() > self.before.violations().len()
+    }
+
     fn changes_a_node(&self) -> bool {
         self.transition().changes_a_node()
     }
 
-    /// True if this step is significant and is neither a client's retry nor the predictable loss of a
-    /// message, both of which recur while a client calls a crashed node.
+    /// True if this step violates an invariant, or is significant and is neither a client's retry nor the
+    /// predictable loss of a message, both of which recur while a client calls a crashed node.
     fn is_event(&self, session: &Session) -> bool {
         let is_repetition = match self.action {
             ActionKind::Drop(id) => self.before.message(id).is_some_and(|it| it.lost),
             ActionKind::Retry(_) => true,
             _ => false,
         };
-        !is_repetition && self.is_significant(session)
+        self.violates() || !is_repetition && self.is_significant(session)
     }
 
     fn is_significant(&self, session: &Session) -> bool {
@@ -181,5 +185,17 @@ mod tests {
         let mut calm = Session::from_text("protocol raft\nnodes 3\nrun 1000").unwrap();
         calm.timeline.seek(branch, u64::MAX);
         assert_eq!(calm.next_event(), None);
+    }
+
+    #[test]
+    fn the_loss_of_a_message_is_an_event_if_it_violates_an_invariant() {
+        let play =
+            consensus_playground::scenario::presets::find("written/queue-play").unwrap().text;
+        let solution = Session::from_text(play).unwrap().solution("lost").unwrap();
+        let mut session = Session::from_text(&solution).unwrap();
+        let branch = session.timeline.cursor().branch;
+        let end = session.timeline.length(branch);
+        session.timeline.seek(branch, end - 1);
+        assert_eq!(session.next_event(), Some(end));
     }
 }
