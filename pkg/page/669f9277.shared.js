@@ -1,0 +1,1 @@
+function e(t,n){let o=t.withNames(n?.account.join(t.t("page.colon"))??"");return o&&o+t.t("page.stop")}function s(t,n){let[o,c]=n?.state??[n?.why??"",""];return t.withNames({why:o,state:c})}var r=(t,n,o="")=>e(t,n)||o||s(t,n).why;export{s as a,r as b};

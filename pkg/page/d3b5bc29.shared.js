@@ -1,1 +1,0 @@
-function e(t,n){let o=t.withNames(n?.account.join(t.t("page.colon"))??"");return o&&o+t.t("page.stop")}function s(t,n){let[o,c]=n?.state??[n?.why??"",""];return t.withNames({why:o,state:c})}export{e as a,s as b};
