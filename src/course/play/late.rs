@@ -5,6 +5,7 @@
 use std::ops::Range;
 
 use super::{Block, Play};
+use crate::model::action::ActionKind;
 use crate::timeline::{Moment, Timeline};
 
 /// The time that a delayed solution gets to reach its goal after its last step, in milliseconds.
@@ -22,12 +23,14 @@ impl Block {
 
 impl Play {
     /// True if the solution reaches the goal from the step at which a wait begins, but not from its end.
+    /// False if the user acted during the wait, since the obstacle may then be that action and not the time.
     pub fn is_late(&self, challenge: &Block, timeline: &Timeline, wait: Range<u64>) -> bool {
         let branch = timeline.cursor().branch;
         let works_from = |index| self.works_from(challenge, timeline, Moment { branch, index });
         !wait.is_empty()
             && works_from(wait.end) == Some(false)
             && works_from(wait.start) == Some(true)
+            && is_all_scheduled(timeline, wait) == Some(true)
     }
 
     /// Whether the challenge's solution reaches its goal when started at `moment`, skipping steps that have
@@ -40,12 +43,7 @@ impl Play {
         if !is_bounded(timeline) {
             return None;
         }
-        let mut run = Timeline::begin(timeline.scenario().clone()).ok()?;
-        timeline
-            .actions(moment.branch, moment.index)
-            .iter()
-            .try_for_each(|action| run.act(action))
-            .ok()?;
+        let mut run = replayed(timeline, moment)?;
         let grace = format!("run {GRACE_MS}");
         for step in challenge.steps.iter().map(|(_, step)| step).chain([&grace]) {
             if self.carry_out(&mut run, step).is_err() && !is_bounded(&run) {
@@ -54,4 +52,22 @@ impl Play {
         }
         Some(challenge.tracker(run.scenario()).ok()?.finish(&run, &|| None).ok()?.is_some())
     }
+}
+
+/// A copy of the run that ends at `moment`.
+fn replayed(timeline: &Timeline, moment: Moment) -> Option<Timeline> {
+    let mut run = Timeline::begin(timeline.scenario().clone()).ok()?;
+    let actions = timeline.actions(moment.branch, moment.index);
+    actions.iter().try_for_each(|action| run.act(action)).ok()?;
+    Some(run)
+}
+
+/// Whether these steps of the current branch all happened by themselves.
+fn is_all_scheduled(timeline: &Timeline, steps: Range<u64>) -> Option<bool> {
+    let (branch, schedule) = (timeline.cursor().branch, timeline.scenario().pace.schedule());
+    let mut world = replayed(timeline, Moment { branch, index: steps.start })?.world().clone();
+    Some(steps.filter_map(|index| timeline.action(branch, index)).all(|action| {
+        (action.kind == ActionKind::Wait || world.next_action(schedule).as_ref() == Some(action))
+            && world.apply(action).is_ok()
+    }))
 }

@@ -75,8 +75,8 @@ impl Block {
         self.steps.iter().filter_map(|(_, step)| rule(step)).collect()
     }
 
-    /// True if the challenge's solution switches a rule off, unless the goal was reached with that rule on
-    /// from the start of the run.
+    /// True if the challenge's solution switches a rule off. If the goal has been reached, this is true only
+    /// if that rule was off at the start, or some rule was switched before the goal.
     pub fn needs_rule_off(&self, timeline: &Timeline, reached_at: Option<u64>) -> bool {
         let (descriptor, at_start) =
             (timeline.world().descriptor(), timeline.scenario().config.rules);

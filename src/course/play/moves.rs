@@ -3,7 +3,7 @@
 use super::{Assignment, Block, Evaluator, Play, Words, filled, names};
 use crate::model::action::{Action, ActionKind};
 use crate::scenario::run::{self, Driver};
-use crate::scenario::{Scenario, Step, expect, text};
+use crate::scenario::{MessageVerb, Scenario, Selector, Step, expect, text};
 use crate::timeline::{Moment, Timeline};
 use crate::world::{Refusal, World};
 use stdx::{Phrase, Say, phrase};
@@ -50,9 +50,23 @@ impl Trial {
         text::parse_steps(scenario, &assignment.fill(line)).is_ok_and(|steps| {
             steps.iter().all(|step| match step {
                 Step::Expect(expectation) => expect::check(&self.world, expectation).is_ok(),
+                Step::Message(MessageVerb::Deliver, selector) => self.deliver(selector),
                 _ => run::step(self, scenario.pace, step).is_ok(),
             })
         })
+    }
+
+    /// Unlike a scenario's step, this leaves out the messages that are about to be lost. The figure and the
+    /// situation treat them as gone, and a button must not contradict them.
+    fn deliver(&mut self, selector: &Selector) -> bool {
+        let mut ids = run::matching(&self.world, selector);
+        ids.retain(|id| self.world.message(*id).is_some_and(|message| !message.lost));
+        if selector.is_single() {
+            ids = Vec::from_iter(ids.get(selector.nth as usize).copied());
+        }
+        let now_ms = self.world.now_ms();
+        !ids.is_empty()
+            && ids.iter().all(|id| self.apply(&ActionKind::Deliver(*id).at(now_ms)).is_ok())
     }
 }
 
@@ -62,12 +76,6 @@ impl Driver for Trial {
     }
 
     fn apply(&mut self, action: &Action) -> Result<(), Refusal> {
-        // The figure and the situation treat such a message as gone, and a button must not contradict them.
-        if let ActionKind::Deliver(id) = action.kind
-            && self.world.message(id).is_some_and(|message| message.lost)
-        {
-            return Err(Refusal::NoSuchMessage);
-        }
         self.world.apply(action)?;
         self.actions.push(action.kind.clone());
         self.world.last().refused.as_ref().map_or(Ok(()), |_| Err(Refusal::NothingToDo))

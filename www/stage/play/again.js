@@ -87,10 +87,8 @@ export class Again {
   /** True if the goal's solution would have worked at the opening, but not when the user began. @param {string} id */
   isLate(id) {
     const { playground, frame } = this.app.run;
-    // After an earlier action, the obstacle may be that action's effect, and not the time.
-    if ((this.#attempts.get(id) ?? 0) > this.#firstActionAt) return false;
     try {
-      return playground.isLate(id, Math.min(this.#firstActionAt, frame.cursor.index));
+      return playground.isLate(id, this.#attempts.get(id) ?? Math.min(this.#firstActionAt, frame.cursor.index));
     } catch (error) {
       // The caption fetches this code. A hint is useful without it.
       if (Object(error).kind !== "part") this.app.reportError(error);

@@ -56,6 +56,17 @@ fn an_attempt_is_late_once_the_solution_no_longer_works() {
     assert!(!raft.is_late("successor", u64::MAX).unwrap());
 }
 
+#[test]
+fn an_attempt_after_a_fault_is_not_late() {
+    let play =
+        consensus_playground::scenario::presets::find("three_phase_commit/play").unwrap().text;
+    let session = &mut at_end(play);
+    session.timeline.act_now(ActionKind::Pause(NodeId(1))).unwrap();
+    for goal in view(session).goals {
+        assert!(!session.is_late(&goal.id, u64::MAX).unwrap(), "{}", goal.id);
+    }
+}
+
 fn button(session: &mut Session, index: usize) -> (String, bool) {
     let button = view(session).moves.remove(index);
     (button.title.en, button.is_possible)
@@ -85,6 +96,16 @@ fn a_move_does_not_deliver_a_lost_message() {
     session.timeline.act_now(ActionKind::Crash(NodeId(2))).unwrap();
     session.timeline.act_now(ActionKind::Restart(NodeId(2))).unwrap();
     assert_eq!(button(session, 2), ("Finish one write".into(), false));
+}
+
+#[test]
+fn a_move_delivers_the_message_behind_a_lost_one() {
+    let text = "protocol written wal\nclients 0\nset transfers 2\n\
+                action n1 transfer\ncrash n2\nrestart n2\naction n1 transfer\n\
+                move m\n title M\n deliver n1->n2 Transfer\n";
+    let session = &mut at_end(text);
+    session.make_move("m").unwrap();
+    assert_eq!(button(session, 0), ("M".into(), false));
 }
 
 #[test]
