@@ -14,7 +14,7 @@ use consistency::Model;
 pub(super) enum Job<'a> {
     /// A client's request succeeds.
     Request(ClientId, Operation),
-    /// The running copies of a key are equal.
+    /// The running copies of a key have the same value.
     Copies(Text),
     /// The protocol's `eventually_` properties hold.
     Liveness,

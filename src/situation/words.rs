@@ -85,7 +85,9 @@ impl Situation {
     fn clauses(&self, verdict: &Verdict, language: Language) -> Vec<Phrase> {
         match (&verdict.claim, verdict.works) {
             (Claim::Request(_, operation), _) => Vec::from_iter(self.failed_requests(operation)),
-            (Claim::Copies(key), true) => vec![phrase!("All running copies of {0} are equal", key)],
+            (Claim::Copies(key), true) => {
+                vec![phrase!("All running copies of {0} have the same value", key)]
+            }
             (Claim::Copies(key), false) => vec![phrase!("The copies of {0} differ", key)],
             (Claim::Liveness(names), true) => {
                 names.iter().map(|name| phrase!("“{0}” holds", name)).collect()
@@ -214,7 +216,7 @@ fn cuts(world: &World, is_in_remedy: bool) -> Option<Phrase> {
     }
 }
 
-/// Names the leaders. “No node leads” is left out beside `job` blocks, which would repeat it.
+/// Names the leaders. Their absence is left out beside `job` blocks, which would repeat it.
 fn leadership(world: &World, has_own_words: bool) -> Option<Phrase> {
     let role_of = |node: &NodeId| world.node_view(*node).role;
     let leaders =
@@ -224,7 +226,7 @@ fn leadership(world: &World, has_own_words: bool) -> Option<Phrase> {
         [] => running(world)
             .iter()
             .any(|node| role_of(node) == "candidate")
-            .then(|| phrase!("No node leads")),
+            .then(|| phrase!("No running node leads")),
         [node] => Some(phrase!("{0} is the {1}", node, role_of(node))),
         [first, ..] => (leaders.iter().all(|node| role_of(node) == role_of(first)))
             .then(|| phrase!("{0} each act as {1}", listed(&leaders), role_of(first))),
@@ -282,13 +284,15 @@ fn any_of(repairs: &[ActionKind], world: &World) -> Phrase {
 }
 
 fn all_of(repairs: &[ActionKind], world: &World) -> Phrase {
-    let (nodes, mut events) = split_restarts(repairs, world);
-    events.extend(match &nodes[..] {
-        [] => None,
-        [node] => Some(phrase!("{0} restarts", node)),
-        _ => Some(phrase!("{0} restart", listed(&nodes))),
-    });
-    events.into_iter().reduce(|one, other| phrase!("{1} and {0}", other, one)).unwrap_or_default()
+    let (nodes, events) = split_restarts(repairs, world);
+    let others = events.into_iter().reduce(|one, other| phrase!("{1} and {0}", other, one));
+    match (others, &nodes[..]) {
+        (others, []) => others.unwrap_or_default(),
+        (None, [node]) => phrase!("{0} restarts", node),
+        (None, _) => phrase!("{0} restart", listed(&nodes)),
+        (Some(others), [node]) => phrase!("{0} and {1} restarts", others, node),
+        (Some(others), _) => phrase!("{0} and {1} restart", others, listed(&nodes)),
+    }
 }
 
 fn event(repair: &ActionKind, world: &World) -> Phrase {

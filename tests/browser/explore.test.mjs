@@ -361,7 +361,7 @@ test("a found run can be had with all that changes in it, and what was counted s
   const reader = await open(browser, server.address, new URL(link).hash);
   await reader.page.waitForFunction(() => probe.frame.cursor.index === 3);
   assert.equal(await runTitle(reader.page).textContent(), "A run that violates “durable committed”");
-  assert.match(await reasonShown(reader.page), /^“T1 no-op” is committed at index 1, but only 1 of 3 disks hold it\./);
+  assert.match(await reasonShown(reader.page), /^“no-op” is committed at index 1, but only 1 of 3 disks hold it\./);
   reader.calm();
   await reader.page.close();
   const counted = await panel(page).locator(".explore-facts").innerText();

@@ -13,6 +13,7 @@ use super::state::{Attempt, Disk, Node};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::Text;
 use crate::protocol::symmetry::Renaming;
+use crate::protocol::wording::listed;
 use crate::protocol::{Cluster, Invariant};
 use stdx::sorted_map::{SortedMap, SortedSet};
 use stdx::{Phrase, phrase};
@@ -255,7 +256,7 @@ fn check_acceptance(
     if acceptors.len() < sizes.phase_2 || ghost.chosen.contains_key(&value) {
         return;
     }
-    let names = acceptors.to_string();
+    let names = listed(acceptors.iter());
     if !ghost.asked.contains(&value) {
         report(
             ONLY_PROPOSED_CHOSEN,

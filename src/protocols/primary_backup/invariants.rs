@@ -14,6 +14,7 @@
 use super::state::{Disk, Node, Role, View};
 use super::{PrimaryBackup, VIEW_SERVICE, rules};
 use crate::model::ids::{NodeId, NodeSet};
+use crate::protocol::wording::listed;
 use crate::protocol::{Answer, Cluster, Invariant};
 use stdx::added::Added;
 use stdx::sorted_map::SortedMap;
@@ -173,14 +174,14 @@ fn check_view(ghost: &mut Ghost, cluster: &World<'_>, id: NodeId, report: Report
             report(
                 ONE_PRIMARY_PER_VIEW,
                 phrase!(
-                    "View {0} has the primary {1} and the backups {2} for {3}, but it had the \
-                     primary {4} and the backups {5}.",
+                    "For {3}, view {0} has the primary {1}, backed up by {2}, but it had the \
+                     primary {4}, backed up by {5}.",
                     view.number,
                     primary,
-                    super::message::names(view.backups),
+                    listed(view.backups.iter()),
                     id,
                     first.primary.unwrap_or(primary),
-                    super::message::names(first.backups)
+                    listed(first.backups.iter())
                 ),
             );
         }

@@ -190,7 +190,7 @@ pub(super) fn happen(context: &mut Context<'_, Python>, node: &mut Node, event: 
         && ghost.is_none()
         && done.node == *node.state
     {
-        context.refuse(phrase!("its handler changes nothing now"));
+        context.refuse(phrase!("that would change nothing now"));
     }
     node.failure = None;
     if let Some(values) = ghost {

@@ -13,7 +13,7 @@ use crate::protocol::{Cluster, Invariant};
 use crate::protocols::clients::{Executed, executed_again, stale_answers, validity_violation};
 use stdx::added::Added;
 use stdx::sorted_map::SortedMap;
-use stdx::{Phrase, Say, phrase};
+use stdx::{Phrase, phrase};
 
 const ELECTION_SAFETY: u8 = 0;
 const LEADER_APPEND_ONLY: u8 = 1;
@@ -298,16 +298,18 @@ fn check_committed(
         let differs =
             |index: &u64| log.chain_at(*index) != Some(ghost.committed[*index as usize - 1].chain);
         let index = (log.base().max(1)..=known).find(differs).unwrap_or(known);
-        let snapshot = || "a snapshot of something else".into();
-        let mine = log.get(index).map_or_else(snapshot, Say::said);
+        // Entries may differ in their terms alone.
+        let named = |entry: &Entry| phrase!("“{0}” of term {1}", entry.command, entry.term);
+        let snapshot = || phrase!("a snapshot of something else");
+        let mine = log.get(index).map_or_else(snapshot, |entry| named(entry));
         report(
             STATE_MACHINE_SAFETY,
             phrase!(
-                "At index {0} {1} commits “{2}”, where “{3}” was committed before.",
+                "At index {0} {1} commits {2}, where {3} was committed before.",
                 index,
                 id,
                 mine,
-                ghost.committed[index as usize - 1].entry
+                named(&ghost.committed[index as usize - 1].entry)
             ),
         );
     }
@@ -378,7 +380,7 @@ fn check_completeness(ghost: &Ghost, id: NodeId, node: Option<&Node>, report: Re
                 "{0} leads term {1} without “{2}”, which was committed at index {3} in term {4}.",
                 id,
                 term,
-                committed.entry,
+                committed.entry.command,
                 first + 1,
                 committed.in_term
             ),
@@ -400,7 +402,7 @@ fn check_durable(ghost: &Ghost, cluster: &Cluster<'_, Raft>, report: Report<'_>)
                 DURABLE_COMMITTED,
                 phrase!(
                     "“{0}” is committed at index {1}, but only {2} of {3|disk holds|disks hold} it.",
-                    last.entry,
+                    last.entry.command,
                     index,
                     holders,
                     count

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::log::Entry;
+use super::log::{Command, Entry};
 use super::snapshot::Snapshot;
 use crate::model::view::{Field, MessageLabel};
 use crate::protocol::{MessageKind, Request, Tone};
@@ -315,15 +315,16 @@ fn new_disk(Added(serial): Added<u32>) -> Option<Field> {
 
 impl Say for Entry {
     fn said(&self) -> Phrase {
-        let term = self.term;
-        match &self.command {
-            super::log::Command::Blank => phrase!("T{0} no-op", term),
-            super::log::Command::Request(request) => {
-                format!("T{term} {}", request.operation).into()
-            }
-            super::log::Command::Configuration(configuration) => {
-                phrase!("T{0} configuration {1}", term, configuration)
-            }
+        phrase!("T{0} {1}", self.term, self.command)
+    }
+}
+
+impl Say for Command {
+    fn said(&self) -> Phrase {
+        match self {
+            Command::Blank => phrase!("no-op"),
+            Command::Request(request) => request.operation.to_string().into(),
+            Command::Configuration(configuration) => phrase!("configuration {0}", configuration),
         }
     }
 }

@@ -17,8 +17,8 @@ rules! {
         without "The coordinator commits and crashes; the others, all uncertain, abort."
         protects ["atomic-commitment", "money-conserved"];
     3 QUORUM_TERMINATION "quorum-termination" "Skeen 1982, A quorum-based commit protocol"
-        "Terminating a transaction without its coordinator takes a quorum: Vc sites to commit, Va \
-         to abort."
+        "Terminating a transaction without its coordinator takes a quorum of sites, whether to \
+         commit or to abort."
         without "A site that is cut off or just restarted decides alone: one site commits, another \
                  aborts."
         protects ["atomic-commitment", "money-conserved"];
