@@ -108,6 +108,21 @@ test("a read that is routed to the primary has not fallen back to it", () => {
   assert.equal(view(playground).goals.find(({ id }) => id === "fall-back").reachedAt, null);
 });
 
+test("a read falls back to the primary if both replicas are down", () => {
+  const playground = opened(playText("replica-reads"));
+  for (const node of [2, 3]) playground.act({ type: "crash", node });
+  playground.makeMove("read");
+  while (playground.forward());
+  assert.deepEqual(reached(playground), ["fall-back"]);
+});
+
+test("a node is no longer called the holder if its lease expires before its token arrives", () => {
+  const playground = opened(playText("lease").replace("clients 0", "clients 0\nset lease 50"));
+  assert.equal(view(playground).moves[1].title.en, "Pause the holder n2");
+  playground.forward();
+  assert.equal(view(playground).moves[1].title.en, "Pause the holder");
+});
+
 test("stopped replication can be resumed while the primary is down", () => {
   const playground = opened(playText("replica-reads"));
   playground.makeMove("replicas");

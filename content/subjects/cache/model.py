@@ -285,7 +285,7 @@ def reader_sentence(event, before, nodes):
 def writer_sentence(event, before):
     kind = event["kind"]
     if kind == "crash":
-        return "never finishes its write" if before.steps else "has no write under way"
+        return "takes no further step of its write" if before.steps else "has no write under way"
     if my.steps == before.steps:
         return None
     if kind == "action_write" and my.steps[0] == "update":

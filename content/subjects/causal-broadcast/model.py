@@ -146,7 +146,7 @@ def sentence(event, before):
     if line in before.chat + before.delay_queue:
         return None if count else {"ignores": "it already has this line"}
     if line in my.delay_queue:
-        return ("holds line {} back until {} is delivered", names([line]), first_missing(line, my.chat))
+        return ("holds line {} back, as it has not delivered {}", names([line]), first_missing(line, my.chat))
     if count > 1:
         return ("delivers the lines {}, in this order", names(my.chat[-count:]).split(" "))
     if missing := first_missing(line, my.chat):

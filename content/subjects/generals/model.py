@@ -96,7 +96,8 @@ def decision():
     if my.plan is None:
         return None
     votes = my.heard.count(my.plan)
-    count = ("{} against {}", votes, node_count() - 1 - votes) if me != 0 and rule("compare-notes") else ""
+    is_by_vote = me != 0 and None not in my.heard[1:] and majority_of(my.heard[1:]) == my.plan
+    count = ("{} against {}", votes, node_count() - 1 - votes) if is_by_vote else ""
     return (my.plan, count, "", colour(my.plan))
 
 def reports():

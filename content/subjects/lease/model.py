@@ -137,7 +137,7 @@ def sentence(event, before, sent, nodes):
             return "accepts the late write, as the file has seen no newer token"
         return ["writes the file"] + (grants or (["frees the lock"] if my.holder != before.holder else []))
     if kind == "start" and my.holder is not None:
-        return ("waits a full {} ms, as lease {} may still run", lease, my.last_token)
+        return ("holds the lock itself for up to {} ms, as lease {} may still run", lease, my.last_token)
     if kind == "crash" and before.queue:
         return ("forgets the holder and the queued request of {node}", set(before.queue))
     if kind == "crash" and before.holder is not None:

@@ -281,7 +281,7 @@ def server_sentence(event, before, sent):
     if kind == "Select" and (event["sender"], event["number"], event["position"]) in my.held:
         return ("holds the read, since it has applied only position {}", my.applied)
     if kind == "Select":
-        return ("has applied position {}", my.applied)
+        return ("has committed position {}" if me == PRIMARY else "has applied position {}", my.applied)
     return None
 
 def why_reads_own_writes(everyone):

@@ -281,7 +281,7 @@ def service_sentence(event, before):
     if (my.stock, my.balance) != (before.stock, before.balance):
         return [effect(kind), "has not recorded that yet"] if my.unrecorded else {"does": effect(kind), "rule": None}
     if kind == "Undo":
-        return "has already undone the step" if record == "undone" else "finds nothing to undo, and records the undo"
+        return "has already undone the step" if record == "undone" else "records the undo although there is nothing to undo"
     if record == "undone" and my.records[event["order"]] == "undone":
         return {"refuses": "its undo is already recorded"}
     return "has already done the step" if my.records[event["order"]] == "done" else "declines the step"
