@@ -114,6 +114,18 @@ for (const [size, options] of Object.entries(SIZES)) {
   });
 }
 
+test("the address is up to date as soon as the focus leaves the page", async () => {
+  const { page, calm } = await open(browser, server.address, "?scenario=raft/figure-7&at=5");
+  await follows(page, /at=5$/);
+  await page.clock.install();
+  await page.clock.pauseAt(Date.now() + 60_000);
+  await page.keyboard.press("ArrowRight");
+  assert.match(await page.evaluate(() => location.search), /at=5$/);
+  assert.match(await page.evaluate(() => (dispatchEvent(new Event("blur")), location.search)), /at=6$/);
+  calm();
+  await page.close();
+});
+
 test("a run stays the user's own if its address changes during a reload", async () => {
   const { page, calm } = await open(browser, server.address, "?scenario=raft/figure-7&at=5");
   await act(page, { type: "crash", node: 1 });

@@ -167,6 +167,16 @@ test("the button of the rules counts what the user switched off or an invariant 
   await page.close();
 });
 
+test("the button that has opened a panel also closes it", async () => {
+  const { page } = await open(browser, server.address, "?lang=en&scenario=raft/play", LAPTOP);
+  for (const id of ["rules", "share"])
+    for (const state of ["visible", "hidden"]) {
+      await page.locator(`#${id}`).click();
+      await page.locator(`#panel-${id}`).waitFor({ state });
+    }
+  await page.close();
+});
+
 test("a client that has asked nothing shows only while the pointer is on the stage", async () => {
   const options = { ...LAPTOP, reducedMotion: "reduce" };
   const { page } = await open(browser, server.address, "?scenario=primary_backup/five-steps&at=32", options);

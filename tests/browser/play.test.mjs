@@ -142,6 +142,7 @@ test("only the user earns a tick, which is announced, kept, and no part of the c
   await button(page, "Crash n3").click();
   await idle(page);
   assert.deepEqual([await goalState(page, "stop n1"), await progress(page)], ["shown", []]);
+  assert.match(await page.locator(".goals-line").innerText(), /1 of 2/);
 
   await openText(page, GOALS);
   await button(page, "Crash the first two").click();

@@ -7,7 +7,7 @@ export default {
   "rules.off": "{count} off",
   "rules.switchOff": "Switch off from this step on",
   "rules.switchOn": "Switch on from this step on",
-  "rules.applied": "just applied",
+  "rules.applied": "just consulted",
   "rules.missed": "would have applied",
   "rules.isOff": "off",
   "rules.offAt": "off at {nodes}",

@@ -10,7 +10,7 @@ export default {
   "play.goals": "Can you…?",
   "play.goal": "Can you {title}?",
   "play.state.open": "hint",
-  "play.state.shown": "shown",
+  "play.state.shown": "in this run",
   "play.state.earlier": "earlier run",
   "play.ticked": "Done:",
   "play.reached": "Goal reached: {titles} ({count}).",

@@ -8,7 +8,7 @@ export default {
   "rules.off": "{count} 条已关闭",
   "rules.switchOff": "从这一步起关闭",
   "rules.switchOn": "从这一步起开启",
-  "rules.applied": "刚刚起作用",
+  "rules.applied": "刚刚用到",
   "rules.missed": "本应起作用",
   "rules.isOff": "已关闭",
   "rules.offAt": "在 {nodes} 已关闭",

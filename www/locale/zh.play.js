@@ -11,7 +11,7 @@ export default {
   "play.goals": "你能否…？",
   "play.goal": "你能否{title}？",
   "play.state.open": "提示",
-  "play.state.shown": "已演示",
+  "play.state.shown": "本次运行",
   "play.state.earlier": "此前的运行",
   "play.ticked": "已完成：",
   "play.reached": "目标达成：{titles}（{count}）。",

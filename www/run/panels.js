@@ -44,6 +44,11 @@ export class Panels {
     this.page.emit("panel-request", { id, request });
   }
 
+  /** Opens a panel, or closes it if it is open. @param {string} id */
+  toggle(id) {
+    this.show(this.current === id ? "" : id);
+  }
+
   /** @param {DiagramOverlay | null} overlay */
   setOverlay(overlay) {
     this.overlay = overlay;

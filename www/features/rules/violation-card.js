@@ -98,8 +98,10 @@ export class ViolationCard {
     if (replay === null || run.playground !== replay.playground) return false;
     const { branch, index, length, nowMs } = run.frame.cursor;
     const { until } = replay;
-    // In a timed run another number of actions may lead to the same time.
-    return branch === replay.branch && (run.byHand ? index >= Math.min(until.index, length) : nowMs >= until.nowMs);
+    const hasAllSteps = index >= Math.min(until.index, length);
+    // In a timed run another number of actions may lead to the same time, and several may share that time.
+    const hasPassed = nowMs > until.nowMs || (nowMs === until.nowMs && hasAllSteps);
+    return branch === replay.branch && (run.byHand ? hasAllSteps : hasPassed);
   }
 
   #update() {

@@ -40,6 +40,10 @@ export function createCaption(host, app, loadDetails) {
     update();
   });
   new ResizeObserver(fit).observe(host);
+  // Toasts stand below the headline, which may have two lines.
+  new ResizeObserver(() => {
+    document.getElementById("toasts")?.style.setProperty("--headline-height", `${caption.offsetHeight}px`);
+  }).observe(caption);
   // A style sheet that comes later may make the letters bold, and so wider.
   document.addEventListener("load", fit, true);
 }

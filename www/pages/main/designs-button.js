@@ -6,7 +6,7 @@ import { isNarrow } from "../../lib/narrow.js";
 /** @param {import("../../run/app.js").App} app */
 export function createDesignsButton(app) {
   const isOpen = () => app.panels.current === "designs";
-  const onclick = () => app.panels.show(isOpen() ? "" : "designs");
+  const onclick = () => app.panels.toggle("designs");
   const button = h("button", { type: "button", id: "designs", class: "edge with-icon", hidden: true, onclick });
   document.getElementById("bar")?.append(button);
 

@@ -25,7 +25,7 @@ export function createHeader(host, app, overlays, onError) {
     type: "button",
     id: "share",
     class: "plain with-icon",
-    onclick: () => app.panels.show("share"),
+    onclick: () => app.panels.toggle("share"),
   });
   const language = h("button", {
     type: "button",

@@ -43,7 +43,7 @@ export function createTransport(host, app, overlays, timeControls) {
   const now = h("span", { class: "now" }, ended, moment, clock, next);
   const off = h("span", { class: "off-count" });
   const rules = h("button", { type: "button", id: "rules", class: "edge with-icon", "aria-haspopup": "dialog" });
-  rules.addEventListener("click", () => app.panels.show("rules"));
+  rules.addEventListener("click", () => app.panels.toggle("rules"));
   fill(host, back, play, forward, skip, pace, now, timeControls, rules);
 
   const relabel = () => {

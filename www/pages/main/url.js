@@ -176,6 +176,12 @@ export function followAddress(app, overlays, onError, hasShownGallery) {
   });
   app.on("undo", () => actions.splice(app.undo.count));
   app.on("open", () => actions.splice(0));
+  // The user may be about to copy the address.
+  addEventListener("blur", () => {
+    if (navigations || !run.frame) return;
+    app.guard(() => app.savedRuns.save());
+    write();
+  });
   app.on("reloading", () => {
     app.savedRuns.save();
     write();

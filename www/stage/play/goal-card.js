@@ -8,9 +8,6 @@ import { setText } from "./text.js";
 
 /** @import { Goal, TickedGoal } from "./ticks.js" */
 
-/** @param {TickedGoal} goal */
-const isTicked = ({ state }) => state === "earned" || state === "earlier";
-
 export class GoalCard {
   #line = h("button", { type: "button", class: "goals-line", "aria-haspopup": "dialog" });
   #announcement = h("span", { class: "unseen", role: "status" });
@@ -47,7 +44,7 @@ export class GoalCard {
     this.#goals = goals;
     this.#isPreview = shownId !== undefined;
     this.element.hidden = goals.length === 0;
-    const count = app.t("stage.of", { count: goals.filter(isTicked).length, of: goals.length });
+    const count = app.t("stage.of", { count: goals.filter((goal) => this.#isTicked(goal)).length, of: goals.length });
     const reached = goals.filter(({ isNew }) => isNew);
     if (reached.length > 0) {
       this.#latest = reached[0].id;
@@ -55,16 +52,22 @@ export class GoalCard {
       setText(this.#announcement, app.t("play.reached", { titles, count }));
     }
     this.#latest = shownId ?? this.#latest;
-    const data = JSON.stringify([goals.map((goal) => [this.#wording(goal), goal.state]), this.#latest]);
+    const data = JSON.stringify([goals.map((goal) => [this.#wording(goal), goal.state]), this.#latest, count]);
     if (goals.length > 0 && data !== this.#shown) this.#render(count);
     this.#shown = data;
+  }
+
+  /** A shared run has the ticks that it reaches, although they are not stored. @param {TickedGoal} goal */
+  #isTicked({ state }) {
+    return state === "shown" ? !this.#isPreview : state !== "open";
   }
 
   /** @param {string} count */
   #render(count) {
     const goals = this.#goals;
     const heading = (this.element.ariaLabel = this.app.t("play.goals"));
-    const featured = goals.find(({ id }) => id === this.#latest) ?? goals.find((goal) => !isTicked(goal)) ?? goals[0];
+    const featured =
+      goals.find(({ id }) => id === this.#latest) ?? goals.find((goal) => !this.#isTicked(goal)) ?? goals[0];
     fill(this.#line, h("b", null, heading), this.#title(featured), h("small", null, count), icon("up", 14));
   }
 
@@ -80,7 +83,7 @@ export class GoalCard {
 
   /** @param {TickedGoal} goal */
   #title(goal) {
-    const tick = isTicked(goal)
+    const tick = this.#isTicked(goal)
       ? h("span", { class: "goal-tick", role: "img", "aria-label": this.app.t("play.ticked") }, icon("check", 13))
       : h("span", { class: "goal-tick" });
     return h("span", { class: "goal-title", data: { state: goal.state } }, tick, h("span", null, this.#wording(goal)));
