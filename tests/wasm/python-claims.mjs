@@ -75,6 +75,8 @@ export const CLAIMS_BY_SUBJECT = {
     "appends “*”": (step, value) => gained(step, "log")[0][2] === String(value),
     "removes (?:the silent )?@ from the ISR": loses("isr"),
     "adds @ to the ISR": gains("isr"),
+    "learns that the ISR has lost @": loses("isr"),
+    "learns that the ISR has gained @": gains("isr"),
     "becomes the leader of epoch #": is("epoch"),
     "makes @ the leader": ({ old, my }, [node]) => my.leader === node && my.epoch > old.epoch,
     "still needs @ to confirm “*”": ({ my, me }, nodes, value) =>

@@ -393,9 +393,10 @@ def sentence(event, before, sent, nodes):
         words = "removes the silent {node} from the ISR" if is_fencing else "removes {node} from the ISR"
         if me == CONTROLLER and before.isr - my.isr <= my.elr and rule("eligible-leader-replicas"):
             words = "moves {node} from the ISR to the reserve"
-        does.append((words, before.isr - my.isr))
+        does.append((words if me == CONTROLLER else "learns that the ISR has lost {node}", before.isr - my.isr))
     if my.isr - before.isr:
-        does.append(("adds {node} to the ISR", my.isr - before.isr))
+        words = "adds {node} to the ISR" if me == CONTROLLER else "learns that the ISR has gained {node}"
+        does.append((words, my.isr - before.isr))
     if my.epoch != before.epoch or my.role != before.role:
         if my.leader is None:
             does.append("is left without a leader" if me else "finds no eligible leader")

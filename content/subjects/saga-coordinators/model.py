@@ -165,7 +165,8 @@ def sentence(event, before, sent):
     if kind == "Charge":
         return "charges the card" if before.record is None else "has already done the step"
     if kind == "Refund" and before.record != "charged":
-        return "finds nothing to undo, and records the undo" if before.record is None else "has already undone the step"
+        is_new = before.record is None
+        return "records the undo although there is nothing to undo" if is_new else "has already undone the step"
     return {"Load": "reads the row", "Refund": "refunds the charge"}.get(kind)
 
 def instance_sentence(event, sent):
