@@ -84,12 +84,15 @@ test("on a phone the product's name is whole and on one line", async () => {
   await page.close();
 });
 
-test("toasts leave the header, the caption and the bar free, however many and long", async () => {
+test("toasts leave the header, the headline and the bar free, however many and long", async () => {
   const { page } = await open(browser, server.address, "?lang=en", { reducedMotion: "reduce" });
   for (const width of [390, 861, 1280, 1440]) {
     await page.setViewportSize({ width, height: 720 });
     await page.evaluate(() => [1, 2, 9].forEach((times) => probe.toast("A long sentence. ".repeat(times), "bad")));
-    const [toasts, caption, play] = await Promise.all(["#toasts", "#sentence", ".play"].map((it) => box(page, it)));
+    await idle(page);
+    // On a wide screen, toasts take the place of the line below the headline.
+    const parts = ["#toasts", width > 1160 ? "#sentence .sentence-words" : "#sentence", ".play"];
+    const [toasts, caption, play] = await Promise.all(parts.map((it) => box(page, it)));
     assert.ok(caption.y + caption.height <= toasts.y && toasts.y + toasts.height <= play.y, `at ${width} px`);
   }
   await page.close();

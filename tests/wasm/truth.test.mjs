@@ -62,10 +62,10 @@ function roleClaims(drawn, state, node) {
 }
 
 /** A timer's bar may show the start of the present election, which must not misstate who leads or is down. */
-function timerClaims({ scene }, state, node) {
-  const [, text, note] = textsOf(withRole(scene, "race-bar").filter(({ key }) => key === `race ${node}`));
+function timerClaims({ scene, texts }, state, node) {
+  const [, text] = textsOf(withRole(scene, "race-bar").filter(({ key }) => key === `race ${node}`));
   if (text === undefined) return [];
-  const hasWon = note === "ran out" && leads(state);
+  const hasWon = texts.some((heading) => heading.startsWith(`Why ${state.name}?`)) && leads(state);
   return [
     ["timer of a crashed node", text === "crashed", state.status === "down"],
     ["timer of a leader", text === "leader" || hasWon, leads(state)],
