@@ -4259,7 +4259,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_ff0fe101947d5d883d7fd0c5e: function() {
+        build_f050da4d5b3726fa024f8d2e4: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

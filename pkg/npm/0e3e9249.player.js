@@ -1,1 +1,0 @@
-import{sa as c,ta as d,ua as e}from"./da6a79ed.shared.js";import"./5c2c67dc.shared.js";import"./0ea26c15.shared.js";import{e as a,g as b}from"./f73bb627.shared.js";import"./131ebaa8.shared.js";import"./0caf59a4.shared.js";import"./f76dc4f4.shared.js";import"./e11781e0.shared.js";export{e as createPlayer,c as fetchCore,a as lastPanic,b as panicOnPurpose,d as repairFrameAddress};

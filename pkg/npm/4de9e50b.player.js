@@ -1,0 +1,1 @@
+import{sa as c,ta as d,ua as e}from"./3d262205.shared.js";import"./e11166a0.shared.js";import"./0ea26c15.shared.js";import{e as a,g as b}from"./6d662514.shared.js";import"./131ebaa8.shared.js";import"./0caf59a4.shared.js";import"./f76dc4f4.shared.js";import"./e11781e0.shared.js";export{e as createPlayer,c as fetchCore,a as lastPanic,b as panicOnPurpose,d as repairFrameAddress};

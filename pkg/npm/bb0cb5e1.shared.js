@@ -1,0 +1,1 @@
+import{a as r,t as o}from"./6d662514.shared.js";import{b as m}from"./e11781e0.shared.js";var e=p=>o(()=>m(r,p));export{e as a};
